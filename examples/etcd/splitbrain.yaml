@@ -13,7 +13,7 @@ snapshotAfter: 6100
 # Values span pages.
 maxValueSize: 8kB
 # The faults that random runs may use. The last two are in client.js.
-faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, transfer, replace-node, compact, defragment]
+faults: [partition, slow, hold, connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, transfer, replace-node, compact, defragment]
 settings:
   # The compose file uses it as the tag of the image.
   version: [v3.6.16, v3.6.12, v3.6.8, v3.5.37, v3.5.16, v3.5.12, v3.5.7, v3.5.4, v3.5.0]

@@ -4,7 +4,7 @@ nodes: [mongo1, mongo2, mongo3]
 port: 27017
 client: client.js
 outside: []
-faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
+faults: [partition, slow, hold, connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 # As in the client's setup. MongoDB's default is 10s.
 electionTimeout: 2s
 settings:

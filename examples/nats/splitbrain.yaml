@@ -7,7 +7,7 @@ outside: []
 # A leader answers reads without asking the others, so they may be stale.
 workload: no-lost-writes
 # By default, JetStream syncs only every two minutes. So it does not promise to survive power cuts or failed syncs.
-faults: [partition, slow, hold, crash, restart, ambush, pause, slow-disk, stalled-disk, skew, transfer]
+faults: [partition, slow, hold, connection-reset, crash, restart, ambush, pause, slow-disk, stalled-disk, skew, transfer]
 electionTimeout: 4s
 speed: 5
 timeouts: { setup: 90s }

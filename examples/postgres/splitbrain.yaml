@@ -6,7 +6,7 @@ client: client.js
 outside: []
 consistency: serializable
 # The faults that random runs may use. The last two are in client.js.
-faults: [crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, checkpoint, vacuum]
+faults: [connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, checkpoint, vacuum]
 settings:
   # The compose file uses it as the tag of the image.
   version: ['18.6', '15.18', '15', '12.3']

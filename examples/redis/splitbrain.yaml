@@ -4,7 +4,7 @@ nodes: [redis1, redis2, redis3]
 port: 6379
 client: client.js
 outside: []
-faults: [partition, slow, hold, crash, restart, pause]
+faults: [partition, slow, hold, connection-reset, crash, restart, pause]
 
 # Redis with Sentinel is made for availability. `splitbrain nightly --system examples/redis` tests this.
 claims:

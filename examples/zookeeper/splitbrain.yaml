@@ -7,7 +7,7 @@ outside: []
 quorum: majority
 electionTimeout: 4s
 speed: 5
-faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
+faults: [partition, slow, hold, connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 settings:
   # The compose file uses it as the tag of the image.
   version: [3.9.6, 3.9.3]

@@ -9,6 +9,7 @@ export type Ability =
   | 'hold-type'
   | 'lossy'
   | 'packet-loss'
+  | 'connection-reset'
   | 'crash'
   | 'restart'
   | 'pause'

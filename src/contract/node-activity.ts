@@ -7,6 +7,9 @@ export interface NodeActivity {
 }
 
 /** The kinds of fault without which a run has not tested this activity. */
-export function listNeededFaults({ files, hasMessages }: NodeActivity = {}): readonly string[] {
-  return [...(files ? ['crash'] : []), ...(hasMessages ? ['partition'] : [])];
+export function listNeededFaults({
+  files,
+  hasMessages,
+}: NodeActivity = {}): readonly ('crash' | 'partition')[] {
+  return [...(files ? ['crash' as const] : []), ...(hasMessages ? ['partition' as const] : [])];
 }

@@ -9,6 +9,7 @@ const METHODS: Readonly<Record<Ability, readonly (keyof Cluster)[]>> = {
   'hold-type': ['holdType', 'releaseType', 'countHeld'],
   lossy: ['disturb'],
   'packet-loss': ['disturb'],
+  'connection-reset': ['resetConnections'],
   crash: ['crash', 'restart'],
   restart: ['shutDown', 'restart'],
   pause: ['pause', 'resume'],

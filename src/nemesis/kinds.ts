@@ -1,12 +1,17 @@
 import { UsageError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
-import { FAULT_TYPES, type FaultKind, getFaultType, getKind } from './faults/list.ts';
+import {
+  type FaultKind,
+  getFaultType,
+  getKind,
+  listByKind,
+  selectKinds,
+  toKind,
+} from './faults/list.ts';
 import { listPlannedFaults, type Scenario } from './scenario/scenario.ts';
 
 /** Our kinds of fault, in the order of `--help`. A client may add others. */
-export const faultKinds: readonly FaultKind[] = Object.keys(FAULT_TYPES).filter(
-  (kind) => kind !== 'own',
-);
+export const faultKinds: readonly FaultKind[] = selectKinds(() => true);
 
 /** Each kind once: ours in the order of `--help`, and then those of a client. */
 export function sortKinds(kinds: readonly FaultKind[]): readonly FaultKind[] {
@@ -26,8 +31,8 @@ export const FAULT_KINDS: Readonly<Record<string, string>> = Object.fromEntries(
  */
 export function parseKinds(text: string, own: readonly string[] = []): readonly FaultKind[] {
   if (text.trim() === 'none') return [];
-  const known = [...faultKinds, ...own];
-  const names = text.split(',').map((name) => name.trim());
+  const known = [...faultKinds, ...own.map(toKind)];
+  const names = text.split(',').map((name) => toKind(name.trim()));
   for (const name of names) {
     if (known.includes(name)) continue;
     throw new UsageError(
@@ -48,7 +53,7 @@ export function findConflict(
   kinds: readonly FaultKind[],
 ): { readonly pair: readonly [FaultKind, FaultKind]; readonly reason: string } | undefined {
   return kinds.flatMap((kind) =>
-    Object.entries(getFaultType({ kind }).excludes ?? {})
+    listByKind(getFaultType({ kind }).excludes ?? {})
       .filter(([other]) => kinds.includes(other))
       .map(([other, reason]) => ({ pair: [kind, other] as const, reason })),
   )[0];

@@ -4,7 +4,14 @@ import { suggest } from '../base/suggest.ts';
 import { getTraits, RUNTIME_PHRASES } from '../contract/runtime.ts';
 import type { Ability } from '../contract/system.ts';
 import type { SystemTraits } from './faults/fault-type.ts';
-import { type FaultBody, type FaultKind, getFaultType, getKind, isKill } from './faults/list.ts';
+import {
+  type FaultBody,
+  type FaultKind,
+  getFaultType,
+  getKind,
+  isKill,
+  toKind,
+} from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
 import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 import { isRole } from './targets/target.ts';
@@ -18,7 +25,7 @@ export function possibleFaults({
   evidence,
   ownFaults = [],
 }: Omit<SystemTraits, 'cluster'>): readonly FaultKind[] {
-  return [...faultKinds, ...ownFaults].filter((kind) => {
+  return [...faultKinds, ...ownFaults.map(toKind)].filter((kind) => {
     const needs = getFaultType({ kind });
     return (
       needs.abilities.some((each) => abilities.has(each)) &&
@@ -60,7 +67,9 @@ function isOnlyOnRequest(kind: FaultKind): boolean {
 export function explainUndrawn(system: SystemTraits): Readonly<Record<string, string>> {
   const { faultList, uncertainAbilities = new Set(), nodeCount = Infinity } = system;
   const expected =
-    faultList === undefined ? possibleWithout(system, uncertainAbilities) : faultList.kinds;
+    faultList === undefined
+      ? possibleWithout(system, uncertainAbilities)
+      : faultList.kinds.map(toKind);
   // No user expects packet loss in a run that did not ask for it.
   const undrawn = possibleWithout(system, new Set(['packet-loss'])).filter(
     (kind) =>
@@ -98,7 +107,7 @@ export function checkKindNames(system: SystemTraits, reserved: readonly string[]
   for (const [i, kind] of faultList?.kinds.entries() ?? []) {
     const problem = !known.includes(kind)
       ? `there is no fault '${kind}'.${suggest(kind, known)} Choose from ${known.join(', ')}.`
-      : isOnlyOnRequest(kind) &&
+      : isOnlyOnRequest(toKind(kind)) &&
         `no run uses '${kind}' by default. Request it with --faults, or in a claim.`;
     if (problem) throw faultList?.error(i, `faults: ${problem}`);
   }

@@ -2,6 +2,7 @@ import { addPointCounts } from '../contract/crash-points.ts';
 import { addCases } from '../contract/rule-cases.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { joinTried, relinkTried } from '../contract/tried.ts';
+import { toKind } from '../nemesis/faults/list.ts';
 import type { Coverage } from '../run/findings/coverage.ts';
 import { joinCoverage, listLacking, needEach } from '../run/findings/coverage.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
@@ -100,7 +101,7 @@ export function withRun(
     containerRuns: getTraits({ cluster }).hasVirtualTime ? 0 : 1,
     foundAfter: refutesClaim(result) ? 1 : null,
     answered: result.operations,
-    drawn: Object.keys(result.faults),
+    drawn: Object.keys(result.faults).map(toKind),
     coverage: result.coverage,
     tried: tried && relinkTried(tried, () => run),
     ...(verdict === 'valid' && listLostFunctions(result.coverage, tested).length === 0
@@ -125,7 +126,7 @@ export function withRun(
  * faults were tried.
  */
 export function withReplay(tally: Tally, { operations, faults }: RunResult): Tally {
-  const drawn = [...new Set([...(tally.drawn ?? []), ...Object.keys(faults)])];
+  const drawn = [...new Set([...(tally.drawn ?? []), ...Object.keys(faults).map(toKind)])];
   return { ...tally, answered: countAnswered(tally) + operations, drawn };
 }
 

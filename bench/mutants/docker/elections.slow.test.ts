@@ -23,7 +23,7 @@ async function playChains(rules: ServerRules, seed: number, settings: Settings) 
     abilities: new Set(['block', 'crash', 'skew-wall', 'skew-rate'] as const),
   };
   const load = { nodes: 5, workload: 'register', keys: 2 };
-  const faults = ['partition', 'crash', 'skew'];
+  const faults = ['partition', 'crash', 'skew'] as const;
   return await simulate(planRun({ seed, system, faults, settings, ...load }));
 }
 

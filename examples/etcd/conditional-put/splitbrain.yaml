@@ -4,7 +4,7 @@ nodes: [etcd1, etcd2, etcd3]
 port: 2379
 client: client.js
 outside: []
-faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
+faults: [partition, slow, hold, connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 operations: operations.mjs
 settings:
   reads: [linearizable, serializable]

@@ -4,7 +4,7 @@ nodes: [etcd]
 port: 2379
 client: ../client.js
 outside: []
-faults: [crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, compact, defragment]
+faults: [connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, compact, defragment]
 settings:
   # The compose file uses it as the tag of the image.
   version: [v3.6.16, v3.5.4]

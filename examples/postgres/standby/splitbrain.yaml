@@ -8,7 +8,7 @@ roles:
   proxies: { nodes: [bouncer], port: 6432, disk: false }
 client: client.js
 outside: []
-faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
+faults: [partition, slow, hold, connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 settings:
   # The compose file uses both: as the tag of the image, and as synchronous_commit.
   version: ['18.6', '15.18', '15']

@@ -4,7 +4,7 @@ nodes: [postgres]
 port: 5432
 client: ../client.js
 outside: []
-faults: [crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
+faults: [connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 consistency: serializable
 settings:
   # The compose file uses it as the tag of the image.

@@ -5,7 +5,7 @@ port: 6379
 client: client.js
 workload: total-queue
 outside: []
-faults: [crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
+faults: [connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 
 settings:
   appendonly: ['yes', 'no']

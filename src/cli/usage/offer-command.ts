@@ -2,6 +2,7 @@ import { CONSISTENCIES } from '../../../checker/other-criteria/transactions/cons
 import { forReader } from '../../base/command-line.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
+import { type FaultKind, toKind } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { neededDurationMs } from '../../run/plan/duration.ts';
 import { MIN_DURATION_MS } from '../../run/plan/phases.ts';
@@ -108,9 +109,10 @@ function fitValue(name: string, value: string, find: FindValue): string | null {
 }
 
 /** The faults of the line that we have. A single node has no links to cut. */
-function listFaults(find: FindValue): string[] {
+function listFaults(find: FindValue): FaultKind[] {
   return translateValue('--faults', find('--faults') ?? '', find)
     .split(',')
+    .map(toKind)
     .filter((kind) => faultKinds.includes(kind))
     .filter((kind) => kind !== 'partition' || find('--nodes') !== '1');
 }

@@ -11,6 +11,7 @@ import type {
   CanHoldLinks,
   CanHoldMessageTypes,
   CanLoseMessages,
+  CanResetConnections,
   CanSlowLinks,
 } from './links.ts';
 import type { Observation } from './observation.ts';
@@ -42,6 +43,7 @@ export interface Cluster
     CanAdminister,
     CanHoldMessageTypes,
     CanLoseMessages,
+    CanResetConnections,
     CanShutDownNodes,
     CanAmbushNodes,
     CanDisturbDisks,

@@ -65,6 +65,15 @@ export interface CanLoseMessages {
   listRepeatedRequests?(): readonly RepeatedRequest[];
 }
 
+/** Breaks connections: the ability `connection-reset`. */
+export interface CanResetConnections {
+  /**
+   * Closes each open connection that carries these links, at both ends. New connections work at
+   * once. Resolves with the number of connections that were open.
+   */
+  resetConnections?(links: readonly Link[]): Promise<number>;
+}
+
 /** How an unreliable network treats messages between nodes. @internal */
 export interface Loss {
   readonly dropPercent: number;

@@ -24,6 +24,8 @@ export interface LimitsFaults {
   readonly lateActivity?: NodeActivity;
   /** The kinds of fault that the seed may draw, if the user has listed them. @internal */
   readonly faultList?: FaultList | undefined;
+  /** Where random faults come from, so that a benchmark can compare their sources. @internal */
+  readonly faultSources?: FaultSources;
   /** Why it lacks a kind of fault that its runtime has, as a phrase for each kind. */
   readonly obstacles?: Readonly<Record<string, string>>;
   /**
@@ -31,6 +33,14 @@ export interface LimitsFaults {
    * @internal
    */
   readonly engineObstacles?: ReadonlyMap<Ability, string> | undefined;
+}
+
+/** The sources of a system's random faults. @internal */
+export interface FaultSources {
+  /** Default: only in containers */
+  readonly hasChains?: boolean;
+  /** The names of the sequences that timed faults may have. Default: all */
+  readonly sequences?: readonly string[];
 }
 
 /** Supplies what the abilities `own-faults`, `hold-type` and `upgrade` need. */

@@ -171,7 +171,7 @@ export class ChainChooser implements ChainSource {
       const lengthMs =
         offer.lengthMs ?? guessLengthMs(offer.chain) * (offer.source === 'moment' ? 2 : 1);
       const fillsGap = missing.some(
-        ({ isUrgent, kinds }) => isUrgent && kinds.includes(offer.cell?.row ?? ''),
+        ({ isUrgent, kinds }) => isUrgent && kinds.some((kind) => kind === offer.cell?.row),
       );
       if (
         lengthMs + (fillsGap ? Math.min(reserveMs, this.#phaseMs * ORDERLY_SHARE) : reserveMs) <=

@@ -6,7 +6,7 @@ import { listDrawnNodes } from '../draw/fault-group.ts';
 import { findMaxDriftPercent, toRate } from '../faults/drift.ts';
 import type { Aim, DrawContext, SystemTraits } from '../faults/fault-type.ts';
 import type { FaultBody, FaultKind } from '../faults/list.ts';
-import { getFaultType, getKind } from '../faults/list.ts';
+import { getFaultType, getKind, isPlainStop, selectKinds, weighKinds } from '../faults/list.ts';
 import type { ChainPlan, Load } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
@@ -31,17 +31,12 @@ export interface Pair {
 /** Few clients reach this rate, so each works without a pause. */
 export const MAX_CHAIN_RATE = 1000;
 const LATENCY: MagnitudeRange = [0.01, 4];
-/** These keep a node away for as long as they last. A partition costs least time. */
-const ABSENCES = [
-  'partition',
-  'partition',
-  'partition',
-  'partition',
-  'hold',
-  'pause',
-  'crash',
-  'power-cut',
-];
+/** These keep a node away for as long as they last. Those that need no restart come first. */
+const ABSENCES = weighKinds(
+  ['hidden', 'down'].flatMap((state) =>
+    selectKinds((type) => isPlainStop(type) && type.leavesNodes === state),
+  ),
+);
 
 /**
  * What the chains of one run can do to its store: its faults, its events, and the orders that its
@@ -90,7 +85,10 @@ export class ChainOptions {
   listPairs(): readonly Pair[] {
     return this.kinds.flatMap((kind) => {
       const isAmbush = kind === 'ambush';
-      const canBeHeld = kind !== 'stalled-disk' && this.kinds.includes('stalled-disk');
+      const canBeHeld =
+        kind !== 'stalled-disk' &&
+        this.kinds.includes('stalled-disk') &&
+        this.system.abilities.has('crash-points');
       return EVENTS.filter((event) =>
         event === 'rare disk call'
           ? isAmbush || canBeHeld
@@ -231,7 +229,7 @@ function beginDrawing(kind: FaultKind, seed: number, context: DrawContext) {
 function aimFault(fault: FaultBody, target: Target): FaultBody {
   // Another shape might leave the target with a majority.
   if (fault.kind === 'partition' || fault.kind === 'hold') return { kind: fault.kind, target };
-  const field = TARGET_FIELDS.find((name) => name in fault);
+  const field = TARGET_FIELDS.find((name) => name in fault && Object(fault)[name] !== 'clients');
   return field === undefined ? fault : { ...fault, [field]: target };
 }
 

@@ -207,7 +207,11 @@ test('a lone run of a store that names no leader owes nothing, so random chains 
 });
 
 describe('the chains about elections', () => {
-  const THREE_KINDS = { ...BY_SEED, faults: ['partition', 'crash', 'skew'], durationMs: 60_000 };
+  const THREE_KINDS = {
+    ...BY_SEED,
+    faults: ['partition', 'crash', 'skew'] as const,
+    durationMs: 60_000,
+  };
 
   test('all come in a lone run with three kinds, and leave time for the rest', async () => {
     const { verdict } = await new VirtualStore({

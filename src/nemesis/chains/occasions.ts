@@ -1,7 +1,7 @@
 /** What makes a node run its rare code, and how a chain brings each such occasion about. */
 
 import type { NodeId } from '../../base/network.ts';
-import type { FaultKind } from '../faults/list.ts';
+import { type FaultKind, toKind } from '../faults/list.ts';
 import { type ChainOptions, MAX_CHAIN_RATE } from './chain-options.ts';
 import { type ChainScript, MIN_FAULT_MS, PATIENCE } from './script.ts';
 import { WRITING } from './single-faults.ts';
@@ -49,7 +49,7 @@ export interface Occasion {
 export const SNAPSHOT = 'snapshot';
 export const CATCH_UP = 'catch-up';
 export const REPLACEMENT = 'replacement';
-const START = 'start';
+export const START = 'start';
 
 /** Those that the kinds of a run can cause. */
 export function listOccasions(can: ChainOptions): readonly Occasion[] {
@@ -76,7 +76,7 @@ export function listOccasions(can: ChainOptions): readonly Occasion[] {
     can
       .select(['replace-node'])
       .map((kind) => makeRequest(REPLACEMENT, kind, [SNAPSHOT, START, CATCH_UP])),
-    can.select(ownFaults).map((kind) => makeRequest(`fault ${kind}`, kind, [SNAPSHOT])),
+    can.select(ownFaults.map(toKind)).map((kind) => makeRequest(`fault ${kind}`, kind, [SNAPSHOT])),
   ].flat();
 }
 
@@ -114,7 +114,8 @@ function keepAway(
     avoid: { node },
   });
   const id = script.begin(can.drawFault(random, kind, { node }));
-  if (writes > 0) script.waitForWrites(writes);
+  const missed = node === can.leader && can.hasFailedOver ? Math.max(writes, FEW_WRITES) : writes;
+  if (missed > 0) script.waitForWrites(missed);
   script.wait(MIN_FAULT_MS);
   script.steer(isQuiet ? { readers: 100, rate: WRITING.rate } : WRITING);
   return {

@@ -1,6 +1,6 @@
 import type { Random } from '../../base/random.ts';
 import { kindsIn } from '../draw/fault-group.ts';
-import { type FaultKind, getFaultType } from '../faults/list.ts';
+import { type FaultKind, getFaultType, selectKinds, toKind, weighKinds } from '../faults/list.ts';
 import type { ChainEvent, ChainOptions, Pair } from './chain-options.ts';
 import { RandomChain } from './random-chain.ts';
 import type { MomentCell } from './rare-moments.ts';
@@ -10,7 +10,7 @@ import type { ChainScript } from './script.ts';
  * Only a kill shows what a node has on its disk, and only a client's fault runs some code. So both
  * get more turns.
  */
-const KILLS = ['crash', 'power-cut', 'ambush', 'ambush'];
+const KILLS = weighKinds(selectKinds(({ killsNodes }) => killsNodes));
 
 /** The third source of chains. It draws them from the pairs that its run has had least. */
 export class RandomChains {
@@ -25,7 +25,7 @@ export class RandomChains {
   write(script: ChainScript, moments: readonly MomentCell[]): void {
     const { can, random } = script;
     const [kill] = random.shuffle(can.select(KILLS));
-    const own = can.select(can.system.ownFaults ?? []);
+    const own = can.select(can.system.ownFaults?.map(toKind) ?? []);
     const used: FaultKind[] = [];
     const choosePair = (event?: ChainEvent) => {
       const wanted = random.pick([

@@ -24,6 +24,7 @@ import {
   type Occasion,
   REPLACEMENT,
   SNAPSHOT,
+  START,
   USUAL_SNAPSHOT_WRITES,
 } from './occasions.ts';
 import { type ChainScript, PATIENCE } from './script.ts';
@@ -196,16 +197,16 @@ export function writeMoment(
 }
 
 /**
- * A leader may hold its log back for a follower, and then sends no snapshot. So in a long absence,
- * the leader itself is away.
+ * The leader has most to do when it returns, because it has missed an election too. And it cannot
+ * hold its log back for itself, as it may for a follower that would need a snapshot.
  */
 function chooseNode(
   { can, random }: ChainScript,
-  { occasion, writes }: MomentCell,
+  { occasion }: MomentCell,
   isVaried: boolean,
 ): NodeId {
-  const isLong = occasion.name === CATCH_UP && writes > FEW_WRITES;
-  if (isLong && can.hasFailedOver && can.leader !== undefined && (!isVaried || random.chance(50)))
+  const isAway = occasion.name === CATCH_UP || occasion.name === START;
+  if (isAway && can.hasFailedOver && can.leader !== undefined && (!isVaried || random.chance(50)))
     return can.leader;
   return random.pick(isVaried ? can.replicas : can.followers);
 }

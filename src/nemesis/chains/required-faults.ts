@@ -1,6 +1,6 @@
 import { kindsIn } from '../draw/fault-group.ts';
 import type { FaultRecord } from '../fault-record.ts';
-import type { FaultKind } from '../faults/list.ts';
+import { type FaultKind, getFaultType, toKind } from '../faults/list.ts';
 import { aimAt } from '../targets/target.ts';
 import type { ChainOptions } from './chain-options.ts';
 import type { SingleFault } from './single-faults.ts';
@@ -55,7 +55,8 @@ export class RequiredFaults {
       .toSorted((a, b) => select(a).length - select(b).length)
       .flatMap((kind): MissingFault[] => {
         const effective = select(kind).filter(({ hadEffect }) => hadEffect).length;
-        const isVital = !plan.areKindsDrawn && effective === 0;
+        const isExcused = getFaultType({ kind }).mayFindNothing && select(kind).length > 0;
+        const isVital = !plan.areKindsDrawn && effective === 0 && !isExcused;
         const isMissing = isVital || effective < (plan.orders?.faults[kind] ?? 0);
         const isFailover = failovers > 0 && absences.includes(kind);
         return isMissing
@@ -101,7 +102,7 @@ export function chooseForMissing(
     const atLeader = fitting.find(
       ({ target }) => target === 'leader' && (isFailover || (isVital && isUrgent)),
     );
-    return atLeader ?? fitting[0] ?? { row: kinds[0] ?? '', target: aimAt(can.replicas) };
+    return atLeader ?? fitting[0] ?? { row: kinds[0] ?? toKind(''), target: aimAt(can.replicas) };
   };
   const filler = {
     kinds: [...kindsIn('disruptions', can.kinds), ...kindsIn('parallel', can.kinds)],

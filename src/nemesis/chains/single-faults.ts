@@ -22,6 +22,7 @@ const MILD_LENGTH = 2;
 
 /** One cell of the grid. Its row is its kind. */
 export interface SingleFault extends CellPlace {
+  readonly row: FaultKind;
   readonly target: Target;
 }
 

@@ -4,6 +4,7 @@ import type {
   CanHoldLinks,
   CanHoldMessageTypes,
   CanLoseMessages,
+  CanResetConnections,
   CanSlowLinks,
 } from '../../contract/cluster/links.ts';
 import type { Cluster, Link, Loss } from '../../contract/system.ts';
@@ -17,7 +18,8 @@ interface LinkControls
     CanSlowLinks,
     CanHoldLinks,
     CanHoldMessageTypes,
-    CanLoseMessages {}
+    CanLoseMessages,
+    CanResetConnections {}
 
 /** How links heal after a fault that stopped their traffic. */
 interface Stop {
@@ -97,6 +99,11 @@ export class LinkChanges {
         own.filter(({ stream }) => linkName(stream) === name),
       );
     }
+  }
+
+  /** Closes the open connections of these links, and returns their number. */
+  async reset(links: readonly Link[]): Promise<number> {
+    return (await this.#cluster.resetConnections?.(links)) ?? 0;
   }
 
   /** How many messages of this type were held on these links since the start. */

@@ -5,7 +5,13 @@ import { MAX_MISSES } from '../../contract/tried.ts';
 import { drawMagnitude, type MagnitudeRange } from '../chains/chain-options.ts';
 import { type Chain, type ChainScript, PATIENCE } from '../chains/script.ts';
 import { minoritySize } from '../changes/member-operator.ts';
-import { type FaultBody, getKind } from '../faults/list.ts';
+import {
+  type FaultBody,
+  type FaultKind,
+  getKind,
+  isPlainStop,
+  selectKinds,
+} from '../faults/list.ts';
 import { type ConditionName, findMissingEvidence } from '../scenario/conditions.ts';
 import {
   type FaultAction,
@@ -30,7 +36,9 @@ const LEADER: ConditionName = 'a node leads';
 const SNAPSHOT: ConditionName = 'a snapshot is being sent';
 
 /** The kinds of fault with which a varied round may end. */
-export const ENDING_KINDS: readonly string[] = ['crash', 'restart', 'power-cut'];
+export const ENDING_KINDS: readonly FaultKind[] = selectKinds(
+  (type) => isPlainStop(type) && type.restartsNodes,
+);
 
 /** How one round differs from the others. */
 export interface RoundOrders {

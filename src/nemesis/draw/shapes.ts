@@ -33,6 +33,16 @@ const DENSE = {
   shapes: [...SHAPES, drawDivergingLogs, drawDivergingLogs, drawLateReplies],
 };
 
+/** The names by which a benchmark chooses shapes, such as `late replies`. */
+export const SHAPE_NAMES: readonly string[] = [...new Set(DENSE.shapes)].map(nameShape);
+
+function nameShape({ name }: Shape): string {
+  return name
+    .replace(/^draw/, '')
+    .replace(/\B[A-Z]/g, ' $&')
+    .toLowerCase();
+}
+
 /**
  * Now and then draws a sequence of faults that is known to break stores, and that independent
  * faults rarely form. Null otherwise.
@@ -45,6 +55,7 @@ export function drawShape(
   const { percent, shapes } = isDense(options) ? DENSE : { percent: SHAPE_PERCENT, shapes: SHAPES };
   if (!random.chance(percent)) return null;
   for (const shape of random.shuffle(shapes)) {
+    if (options.system?.faultSources?.sequences?.includes(nameShape(shape)) === false) continue;
     const group = shape(random, options, sources);
     if (group !== null) return { keepsTimes: true, ...group };
   }

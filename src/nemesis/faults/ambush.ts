@@ -50,6 +50,7 @@ export const ambush: FaultType<AmbushFault> = {
   }),
   abilities: ['ambush', 'crash-points'],
   evidence: [],
+  killsNodes: true,
   takes: null,
   restartsNodes: 'often',
   isAimedAtLeader: () => false,
@@ -67,6 +68,7 @@ export const ambush: FaultType<AmbushFault> = {
     (changes.hasCrashPoints ? planAtPoints : planAtMoments)(fault, scene, changes),
   drawing: {
     schedule: 'parallel',
+    weight: 2,
     needsOthers: true,
     suitsRaft: true,
     begin: (_, context) => (random) => {

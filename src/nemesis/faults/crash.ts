@@ -20,6 +20,7 @@ export const crash: FaultType<CrashFault> = {
   fields: z.strictObject({ target }),
   abilities: ['crash'],
   evidence: [],
+  killsNodes: true,
   takes: 'node',
   restartsNodes: 'once',
   plan: (fault, scene, changes) =>

@@ -14,7 +14,7 @@ const withBound = (cluster: 'sim' | 'docker', maxClockDriftPercent?: number): Sy
 
 /** The rates that these seeds plan, each once, in ascending order. */
 function listRates(system: System, scenario?: Scenario | string, seeds = scenario ? [1] : SEEDS) {
-  const options = scenario ? { scenario } : { faults: ['skew', 'partition'] };
+  const options = scenario ? { scenario } : { faults: ['skew', 'partition'] as const };
   const rates = seeds
     .flatMap((seed) => listPlannedFaults(planRun({ seed, system, ...options }).scenario))
     .flatMap(({ fault }) => (fault.kind === 'skew' && fault.rate) || []);

@@ -50,10 +50,23 @@ export interface FaultType<F extends AnyFault> {
    * What its nodes are while it is in force: without a process, or unheard with their state kept.
    */
   readonly leavesNodes?: 'down' | 'hidden';
+  /** Whether it ends its nodes without warning, which shows what they have on their disks. */
+  readonly killsNodes?: boolean;
+  /** Whether a store should serve while it is in force, whichever nodes it hits. */
+  readonly isMild?: boolean;
+  /**
+   * Whether a correct store may need more than a majority after it. For example, a follower may not
+   * have learned that a new member votes, and a damaged node may refuse to vote.
+   */
+  readonly weakensMajority?: boolean;
+  /** Whether it asks the store to do something. Its injection lasts until the store has answered. */
+  readonly isRequest?: boolean;
   /**
    * Whether nothing stays in force once it is applied. Its time then only keeps other faults away.
    */
   readonly isMomentary?: boolean;
+  /** Whether a correct store may offer it nothing to hit, so that a pass needs no effect. */
+  readonly mayFindNothing?: boolean;
   /** What a node has been through when it is over, after the node's name: `had restarted`. */
   readonly aftermath?: string;
   /** The kinds that must not be in the same run, each with the reason as a phrase. */
@@ -198,6 +211,7 @@ export type SystemTraits = Pick<
   | 'abilitiesOnRequest'
   | 'lateActivity'
   | 'faultList'
+  | 'faultSources'
   | 'ownFaults'
   | 'snapshotWrites'
   | 'maxClockDriftPercent'
@@ -235,6 +249,8 @@ export interface DrawRules<F> {
    * schedule of its own. `last` happens once, after all others, and only if the user asks for it.
    */
   readonly schedule: 'disruptions' | 'orders' | 'parallel' | 'last';
+  /** How many turns it gets when a chain picks a kill, or a way to keep a node away. Default: 1. */
+  readonly weight?: number;
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
   /**

@@ -5,6 +5,7 @@ import { diskError, fullDisk } from './disks/disk-failures.ts';
 import { slowDisk } from './disks/slow-disk.ts';
 import { stalledDisk } from './disks/stalled-disk.ts';
 import type { BodyOf, FaultType } from './fault-type.ts';
+import { connectionReset } from './links/connection-reset.ts';
 import { hold } from './links/hold.ts';
 import { lossy } from './links/lossy.ts';
 import { partition } from './links/partition.ts';
@@ -19,15 +20,13 @@ import { restart } from './restart.ts';
 import { skew } from './skew.ts';
 import { transfer } from './transfer.ts';
 
-/**
- * Every kind of fault, in the order of `--help`. Everything else that lists kinds is derived from
- * this.
- */
+/** Every kind of fault, in the order of `--help`. Other code selects kinds by their traits. */
 const TYPES = {
   partition,
   slow,
   hold,
   lossy,
+  'connection-reset': connectionReset,
   crash,
   restart,
   'power-cut': powerCut,
@@ -52,12 +51,22 @@ type FaultOf<T> = T extends FaultType<infer F> ? F : never;
 export type Fault = FaultOf<(typeof TYPES)[keyof typeof TYPES]>;
 
 /** `partition`, `crash`, `pause`, …, or the name of a fault that the store's client offers. */
-export type FaultKind = BuiltInKind | (string & Record<never, never>);
+export type FaultKind = BuiltInKind | OwnKinds['name'];
+
+/** A client may give its faults any name. See `strict-kinds.d.ts`. @internal */
+export interface OwnKinds {
+  readonly [key: string]: string & Record<never, never>;
+}
 
 type BuiltInKind = Exclude<Fault['kind'], 'own'>;
 
 /** A value for some kinds of fault. */
 export type ByKind<T> = Readonly<Partial<Record<BuiltInKind, T>> & Record<string, T>>;
+
+/** The entries of a table that has a value for some kinds. */
+export function listByKind<T>(table: Readonly<Record<string, T>>): [FaultKind, T][] {
+  return Object.entries(table).map(([name, value]) => [toKind(name), value]);
+}
 
 /** Those of the kinds that are among the wanted ones, in their order. */
 export function pickKinds<K extends BuiltInKind>(
@@ -72,6 +81,22 @@ export type FaultBody = BodyOf<Fault>;
 
 export const FAULT_TYPES: Readonly<Record<Fault['kind'], FaultType<Fault>>> = TYPES;
 
+/** The kind with a name that comes from a client, a user or a stored table. */
+export function toKind(name: string): FaultKind {
+  return name as FaultKind;
+}
+
+/** Our kinds whose types have some traits, in the order of `--help`. */
+export function selectKinds(fits: (type: FaultType<Fault>) => unknown): readonly BuiltInKind[] {
+  const kinds = Object.keys(TYPES).filter((kind) => kind !== 'own') as BuiltInKind[];
+  return kinds.filter((kind) => fits(FAULT_TYPES[kind]));
+}
+
+/** Each kind as often as its weight says. */
+export function weighKinds(kinds: readonly FaultKind[]): readonly FaultKind[] {
+  return kinds.flatMap((kind) => Array(getFaultType({ kind }).drawing.weight ?? 1).fill(kind));
+}
+
 /** A kind that is not ours is one of the client's. */
 export function getFaultType({ kind }: { readonly kind: FaultKind }): FaultType<Fault> {
   return FAULT_TYPES[Object.hasOwn(TYPES, kind) ? (kind as Fault['kind']) : 'own'];
@@ -79,7 +104,7 @@ export function getFaultType({ kind }: { readonly kind: FaultKind }): FaultType<
 
 /** The kind by which users know a fault. */
 export function getKind(fault: FaultBody): FaultKind {
-  return fault.kind === 'own' ? fault.name : fault.kind;
+  return fault.kind === 'own' ? toKind(fault.name) : fault.kind;
 }
 
 /** Whether a fault of this kind ends its nodes, freezes them or cuts them off. */
@@ -93,13 +118,11 @@ export function isKill(fault: { readonly kind: FaultKind }): boolean {
   return getFaultType(fault).restartsNodes !== undefined;
 }
 
-/**
- * Whether a fault asks the store to do something. Its injection then lasts until the store has
- * answered.
- */
-export function isRequest(fault: FaultBody): boolean {
-  return (
-    ['own', 'upgrade-node'].includes(fault.kind) ||
-    getFaultType(fault).drawing.schedule === 'orders'
-  );
+/** Whether a type of fault does nothing but stop, freeze or cut off its nodes, until it heals. */
+export function isPlainStop(type: FaultType<Fault>): boolean {
+  return type.group !== 'disk' && type.drawing.schedule === 'disruptions';
+}
+
+export function isRequest(fault: { readonly kind: FaultKind }): boolean {
+  return getFaultType(fault).isRequest === true;
 }

@@ -29,6 +29,8 @@ export const membership: FaultType<MembershipFault> = {
   fields: z.strictObject({ target }),
   abilities: ['membership'],
   evidence: ['leader', 'members'],
+  weakensMajority: true,
+  isRequest: true,
   takes: 'membership',
   problem,
   plan,

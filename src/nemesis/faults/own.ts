@@ -21,6 +21,7 @@ export const own: FaultType<OwnFault> = {
   fields: z.strictObject({ name: z.string(), target }),
   abilities: ['own-faults'],
   evidence: [],
+  isRequest: true,
   takes: null,
   plan: ({ name, target }, scene, { ownFaults }) => {
     const nodes = resolve(target, scene);

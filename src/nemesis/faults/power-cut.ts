@@ -29,6 +29,7 @@ export const powerCut: FaultType<PowerCutFault> = {
   fields: z.strictObject({ target, torn: z.boolean().optional() }),
   abilities: ['power-cut'],
   evidence: [],
+  killsNodes: true,
   takes: 'node',
   restartsNodes: 'once',
   plan: (fault, scene, changes) =>

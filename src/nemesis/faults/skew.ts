@@ -44,6 +44,7 @@ export const skew: FaultType<SkewFault> = {
     (offset === 0) === (rate === 1) ? "it needs either 'offset' (not 0ms) or 'rate' (not 1)" : null,
   abilities: ['skew-wall', 'skew-rate'],
   evidence: ['clocks'],
+  isMild: true,
   takes: 'clock',
   variantsOf: ({ rate }) => [
     rate === undefined

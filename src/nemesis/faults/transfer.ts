@@ -30,6 +30,7 @@ export const transfer: FaultType<TransferFault> = {
   mainField: 'order',
   abilities: ['transfer'],
   evidence: ['leader'],
+  isRequest: true,
   takes: null,
   isMomentary: true,
   isAimedAtLeader: () => true,

@@ -3,7 +3,7 @@ import type { RunNeeds } from '../../contract/run-options.ts';
 import { listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';
 import { duration, nodeId, percent, target } from '../faults/fields.ts';
 import { linkEnds } from '../faults/links/choice.ts';
-import { FAULT_TYPES, type Fault } from '../faults/list.ts';
+import { FAULT_TYPES, type Fault, isPlainStop, selectKinds } from '../faults/list.ts';
 import { type ConditionName, generalConditions } from './conditions.ts';
 import type { Action, ClientsAction, Scenario, Step } from './scenario.ts';
 
@@ -67,7 +67,7 @@ const singleStep = z.strictObject({
   'before-upgrade': z.boolean().optional(),
   id: z.string().min(1).optional(),
   ...fields,
-  or: z.array(z.enum(['partition', 'hold', 'pause', 'crash', 'restart', 'power-cut'])).optional(),
+  or: z.array(z.enum(selectKinds(isPlainStop))).optional(),
   for: duration.optional(),
   until: until.optional(),
   heal: z

@@ -3,16 +3,13 @@ import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import type { FaultRecord } from '../fault-record.ts';
-import { type FaultKind, getFaultType, isKill } from '../faults/list.ts';
+import { type FaultKind, getFaultType, isKill, selectKinds } from '../faults/list.ts';
 import { between, listStreams } from '../targets/links.ts';
 
 /** While one of these is in force, its nodes are simply absent. */
-const ABSENCES: readonly FaultKind[] = ['crash', 'power-cut', 'pause'];
-/**
- * After one of these, a correct store may need more than a majority. For example, a follower may
- * not have learned that a new member votes, and a damaged node may refuse to vote.
- */
-const LASTING: readonly FaultKind[] = ['membership', 'replace-node', 'upgrade-node', 'damage'];
+const ABSENCES: readonly FaultKind[] = selectKinds(
+  ({ group, leavesNodes }) => group === 'process' && leavesNodes,
+);
 
 /** Follows the faults of a run, and knows whether they leave a majority that must serve. */
 export class HealthyMajority {
@@ -38,7 +35,7 @@ export class HealthyMajority {
   }
 
   note(record: FaultRecord): void {
-    const { id, kind, nodes, endNs, strikes = [] } = record;
+    const { id, nodes, endNs, strikes = [] } = record;
     if (!this.#open.has(id)) return;
     this.#open.set(id, record);
     if (endNs === null) return;
@@ -47,8 +44,8 @@ export class HealthyMajority {
     // A replica without a disk has forgotten its votes, and may need all others to recover.
     const replicas = listReplicas(this.#system, this.#nodes);
     const hasForgotten = (node: NodeId) => replicas.includes(node) && !hasDisk(this.#system, node);
-    this.#mayNeedAll ||= LASTING.includes(kind) || killed.some(hasForgotten);
-    const { failsDisks, leavesNodes } = getFaultType(record);
+    const { failsDisks, leavesNodes, weakensMajority } = getFaultType(record);
+    this.#mayNeedAll ||= weakensMajority || killed.some(hasForgotten);
     for (const node of killed) {
       this.#restartsNs.set(node, endNs);
       if (failsDisks) this.#failedDisks.add(node);

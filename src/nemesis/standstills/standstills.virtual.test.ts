@@ -143,7 +143,7 @@ test.each([20_000, 70_000])(
 test('chains find the outage, and their stored scenario shows it again and shrinks', async () => {
   const store = makeStore();
   const system = await store.load();
-  const options = { system, faults: ['crash'], durationMs: 60_000 };
+  const options = { system, faults: ['crash'] as const, durationMs: 60_000 };
   // Bare majorities would find it too.
   const seed = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(
     (candidate) => !planRun({ ...options, seed: candidate }).scenario.majorities,

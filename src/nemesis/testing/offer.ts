@@ -5,7 +5,8 @@ import { faultKinds } from '../kinds.ts';
 
 /** All that a seed may draw for the bundled store in the simulator. */
 export const SIMULATED_KINDS: readonly FaultKind[] = faultKinds.filter(
-  (kind) => !['restart', 'damage', 'replace-node', 'upgrade-node'].includes(kind),
+  (kind) =>
+    !['connection-reset', 'restart', 'damage', 'replace-node', 'upgrade-node'].includes(kind),
 );
 
 /** A system that supports everything, or only what is given. */

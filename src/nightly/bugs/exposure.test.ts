@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { describeProgress } from '../../report/night/fix-wording.ts';
 import type { Coverage, Needs } from '../../run/findings/coverage.ts';
@@ -31,7 +32,7 @@ import { makeClaimReproducer } from './reproducers.ts';
 const claim = { ...PROMISE, durationMs: 40_000 };
 const cluster = 'docker';
 const START_MS = 12_000;
-const CUT = ['ambush', 'power-cut'];
+const CUT = ['ambush', 'power-cut'].map(toKind);
 const usual = makeClaimReproducer(lineOf(1, { cluster, durationMs: 180_000 }));
 const original: Reproducer = {
   ...usual,
@@ -55,7 +56,7 @@ function fail(
   return {
     ...VIOLATION,
     timeMs: time.ofMs,
-    facts: { ...(bugLine(1, kind).facts as FailureFacts), faults, time },
+    facts: { ...(bugLine(1, kind).facts as FailureFacts), faults: faults.map(toKind), time },
   };
 }
 

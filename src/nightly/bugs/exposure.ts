@@ -2,6 +2,7 @@
 
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { getRuleKey } from '../../run/findings/catalogue.ts';
 import type { Coverage, Needs } from '../../run/findings/coverage.ts';
@@ -134,7 +135,7 @@ export function countRun(
     passed: Number(isPass),
   };
   if (!isPass) return counts;
-  const kinds = [...faultKinds, ...Object.keys(faults)].map((kind) => [kind]);
+  const kinds = [...faultKinds, ...Object.keys(faults).map(toKind)].map((kind) => [kind]);
   const met = [[], ...kinds, ...bugs.flatMap(listNeeds)].filter(
     (need) => listLacking(coverage, needEach(need)).length === 0,
   );

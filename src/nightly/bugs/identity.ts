@@ -1,5 +1,6 @@
 /** Decides which bug a finding belongs to. */
 
+import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { FAILED_RESTART, UNEXPECTED_EXIT } from '../../run/findings/finding.ts';
 import {
   accountsFor,
@@ -110,13 +111,13 @@ export function wouldShareBug(first: FoundSymptom, found: FoundSymptom): boolean
 }
 
 /** The kinds of fault of each of its shrunk scenarios. */
-export function listTriggers({ reproducers }: Bug): readonly (readonly string[])[] {
+export function listTriggers({ reproducers }: Bug): readonly (readonly FaultKind[])[] {
   return reproducers.flatMap(({ trigger }) => (trigger ? [trigger] : []));
 }
 
 /** Whether a run has had the faults of one of a bug's scenarios. */
 export function isTriggered(bug: Bug, failure: FailureTraits): boolean {
-  const hasCome = (kind: string) => failure.facts?.faults.includes(kind);
+  const hasCome = (kind: FaultKind) => failure.facts?.faults.includes(kind);
   return isOwnScenario(bug, failure) || listTriggers(bug).some((kinds) => kinds.every(hasCome));
 }
 

@@ -43,7 +43,7 @@ export function chooseAvoided(
     return triggers.flatMap((trigger) => trigger[avoiding % trigger.length] ?? []);
   });
   // An ambush crashes nodes too.
-  return [...new Set(kinds.includes('crash') ? [...kinds, 'ambush'] : kinds)].sort();
+  return [...new Set<FaultKind>(kinds.includes('crash') ? [...kinds, 'ambush'] : kinds)].sort();
 }
 
 /**

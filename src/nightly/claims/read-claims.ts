@@ -29,6 +29,7 @@ import type { TourOrders } from '../../contract/tried.ts';
 import { listReleaseSettings } from '../../contract/upgrade.ts';
 import { listClassics } from '../../nemesis/classics/library.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
+import { listByKind, toKind } from '../../nemesis/faults/list.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
@@ -77,7 +78,7 @@ export function readClaims(file: string | null, system: System): readonly Claim[
   const operations = system.ownOperations?.digest;
   const isOwn = ({ workload = system.workloads[0], consistency }: Claim) =>
     isOwnWorkload(workload) && consistency === undefined;
-  const drawnFrom = system.faultList?.kinds.toSorted();
+  const drawnFrom = system.faultList?.kinds.map(toKind).sort();
   return listClaims(file, system).map((claim) => ({
     ...claim,
     ...findDefaults(system),
@@ -312,7 +313,7 @@ function evidenceOf(
   }
   const drawn = chosen === undefined ? drawableFaults(system) : possible;
   const usual = getTraits(system).hasVirtualTime ? DEFAULT_EVIDENCE : REAL_TIME_EVIDENCE;
-  const byDefault = Object.entries(usual.faults).filter(
+  const byDefault = listByKind(usual.faults).filter(
     ([kind]) => scenario === undefined && possible.includes(kind) && drawn.includes(kind),
   );
   return {

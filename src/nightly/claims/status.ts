@@ -11,6 +11,7 @@ import {
   relinkTried,
 } from '../../contract/tried.ts';
 import { hasFaults, listClassics } from '../../nemesis/classics/library.ts';
+import { listByKind, toKind } from '../../nemesis/faults/list.ts';
 import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/coverage.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
@@ -240,7 +241,8 @@ function partsOf(
   // Only runs with chains fill a table, and another machine may have listed faults that this one
   // lacks.
   const basics = (evidence.hasBasics && tried ? listBasics(tried) : []).filter(
-    ({ cells }) => !cells.some(({ row }) => row in listMissing(coverage) || avoided.includes(row)),
+    ({ cells }) =>
+      !cells.some(({ row }) => row in listMissing(coverage) || avoided.includes(toKind(row))),
   );
   const waived = evidence.hasDefaultFaults ? avoided : [];
   // A known bug that spoils every chain may hide any other bug.
@@ -261,7 +263,7 @@ function partsOf(
       progress: timeMs / evidence.timeMs,
       noun: 'time under test',
     },
-    ...Object.entries(evidence.faults).map(([kind, needed]) =>
+    ...listByKind(evidence.faults).map(([kind, needed]) =>
       part(faults[kind] ?? 0, waived.includes(kind) ? 0 : needed, `${kind} faults`),
     ),
     {

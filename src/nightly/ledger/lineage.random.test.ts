@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
 import { Random } from '../../base/random.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { findKnownAtStart } from '../bugs/bug-status.ts';
@@ -36,7 +37,7 @@ const MISTAKES = [
   [thrownIn('vote'), 40, ['crash', 'power-cut']],
   [thrownIn('commit'), 2, []],
 ] as const;
-const KINDS = ['partition', 'crash', 'pause', 'power-cut'];
+const KINDS = ['partition', 'crash', 'pause', 'power-cut'].map(toKind);
 const TITLES = MISTAKES.map(([mistake]) =>
   typeof mistake === 'string' ? mistake : formatSymptom(mistake),
 );

@@ -1,6 +1,8 @@
 /** What a listed bug excuses, and what happens when a bug returns, outside the simulator. */
+
 import { describe, expect, it } from 'vitest';
 import type { FindAncestry } from '../../base/commit.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import { type FoundSymptom, toOwnKind } from '../../run/findings/symptom.ts';
 import { findClaimId, makeFileReproducer } from '../bugs/reproducers.ts';
 import type { StoredNight } from '../night-folder.ts';
@@ -45,14 +47,18 @@ const NOTHING_KNOWN = { listed: [], fixed: [], quiet: {} };
 
 function fail(seed: number, kind: string, first: Found, ...more: Found[]): FailureLine {
   const line = bugLine(seed, first, ...more);
-  return { ...line, cluster, facts: { ...(line.facts as FailureFacts), faults: kind.split('+') } };
+  return {
+    ...line,
+    cluster,
+    facts: { ...(line.facts as FailureFacts), faults: kind.split('+').map(toKind) },
+  };
 }
 
 function scenarioOf(kind: string): Reproducer {
   const file = { kind, run: { seed: 1 } };
   return {
     ...makeFileReproducer(file, 'simplest', lineOf(1, { cluster })),
-    trigger: kind.split('+'),
+    trigger: kind.split('+').map(toKind),
   };
 }
 
@@ -68,7 +74,7 @@ function shrunk(
   more: Partial<Study> = {},
 ) {
   const scenario = scenarioOf(kind);
-  const simplest = { run: `${number}/shrunk/a`, seed: 1, faults: [kind], isMinimal: true };
+  const simplest = { run: `${number}/shrunk/a`, seed: 1, faults: [toKind(kind)], isMinimal: true };
   const study = { bug, claim: PROMISE.name, seed: number, reproducers: [scenario], simplest };
   const runs = [1, 2, 3, 4, 5].map((at) => ({
     ...fail(100 + at, kind, found),
@@ -162,7 +168,7 @@ describe('a failure without the faults of its scenario', () => {
   it('counts also if repeat has seen it', () => {
     const none = { format: NIGHT_FORMAT, reproducer: '', runs: 0, passed: 0, failed: 0 };
     const line = { ...none, bug: 'lost-write', version: 'v1', isReproduced: true };
-    const repeats = [{ ...line, failedAfter: [['pause']] }];
+    const repeats = [{ ...line, failedAfter: [['pause' as const]] }];
     expect(judge([{ ...first, repeats }, passing(2, 'pause')])).toMatch(/has no scenario/);
   });
 

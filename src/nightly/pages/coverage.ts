@@ -1,6 +1,8 @@
 /** Sorts each kind of fault and each classic into tested or untested, from the state of a night. */
+
 import { type Cell, hasTakenEffect, nameCell, placeClassic } from '../../contract/tried.ts';
 import { listClassics } from '../../nemesis/classics/library.ts';
+import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { faultKinds, sortKinds } from '../../nemesis/kinds.ts';
 import type { CoverageRow, NightPage } from '../../report/night/night-page-data.ts';
 import { listMissing } from '../../run/findings/coverage.ts';
@@ -22,7 +24,7 @@ export function listCoverage({ claims, current: { night } }: NightState): NightP
 }
 
 function explainFault(
-  kind: string,
+  kind: FaultKind,
   claims: readonly AssessedClaim[],
   { coverage, kinds = [], supportedKinds }: NightState['current']['night'],
 ): CoverageRow['why'] {

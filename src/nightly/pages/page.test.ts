@@ -133,8 +133,12 @@ it('a fault that only the self-check has had, or that had no effect, is untested
     tallyOf(PROMISE, { ...VALID, faults: { crash: 2, slow: 0 } }),
     tallyOf(BROKEN, { ...VIOLATION, faults: { pause: 1 } }),
   ];
-  const kinds = ['crash', 'pause', 'slow'];
-  const known = { kinds, supportedKinds: [...kinds, 'hold'], coverage: { pause: 1, crash: 2 } };
+  const kinds = ['crash', 'pause', 'slow'] as const;
+  const known = {
+    kinds,
+    supportedKinds: [...kinds, 'hold' as const],
+    coverage: { pause: 1, crash: 2 },
+  };
   const page = pageOf([nightOf(1, { tallies, ...known })], makePromises(PROMISE, BROKEN));
   expect(
     Object.fromEntries(page.coverage.faults.map(({ name, why }) => [name, why])),

@@ -1,6 +1,8 @@
 /** Turns the state of a night into its page. */
+
 import { join } from 'node:path';
 import { packageVersion } from '../../base/package-folder.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import { briefBug, nameSymptom } from '../../report/night/briefing.ts';
 import { describeState } from '../../report/night/fix-wording.ts';
 import type {
@@ -171,7 +173,7 @@ export function makePage(
     leftOut: listMissing(night.coverage),
     coverage,
     undrawn: coverage.faults.flatMap(({ name, why }) =>
-      why && night.kinds?.includes(name) ? name : [],
+      why && night.kinds?.includes(toKind(name)) ? name : [],
     ),
     ...(avoided.length > 0 && { avoided }),
     inconclusive: night.tallies.flatMap(inconclusiveRows),

@@ -1,7 +1,7 @@
 import { UsageError } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
-import { type ByKind, getKind } from '../../nemesis/faults/list.ts';
+import { type ByKind, type FaultKind, getKind, listByKind } from '../../nemesis/faults/list.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { type PlannedRun, planRun } from '../../run/plan/plan.ts';
@@ -26,7 +26,7 @@ export interface SeedRequest {
  * @returns its position in the series
  */
 export function chooseSeed(request: SeedRequest, seedAt: (position: number) => number): number {
-  const wanted = Object.entries(request.wanted);
+  const wanted = listByKind(request.wanted);
   const total = wanted.reduce((sum, [, count]) => sum + count, 0);
   let best = { position: 0, score: 0 };
   for (let position = 0; position < MAX_SEEDS && best.score < total; position++) {
@@ -48,7 +48,7 @@ export function playsChains(request: SeedRequest): boolean {
 }
 
 /** How many faults of a kind a run can have. */
-function countFaults({ scenario, config }: PlannedRun, kind: string): number {
+function countFaults({ scenario, config }: PlannedRun, kind: FaultKind): number {
   if (kind === 'upgrade-node' && config.upgrade !== undefined) return config.nodes.length;
   if (scenario.chains) return config.faults.includes(kind) ? Infinity : 0;
   const { faultsMs } = planPhases(config.durationMs);

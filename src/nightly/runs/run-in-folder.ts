@@ -10,6 +10,7 @@ import type { System } from '../../contract/system.ts';
 import { nameCell } from '../../contract/tried.ts';
 import { dropChains, endsWithChains } from '../../nemesis/chains/stored-chains.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { readRound } from '../../nemesis/scenario/round-faults.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
@@ -244,7 +245,7 @@ function summarizePlay(
   site: { readonly atNs: number; readonly sinceNs: number },
   ofMs: number,
 ): Partial<RunResult> {
-  const avoided = scenario?.chains?.orders?.avoids ?? [];
+  const avoided = scenario?.chains?.orders?.avoids?.map(toKind) ?? [];
   return {
     ...(file.chains && {
       chains: file.chains.map(({ outcome, classic, isSuspect, isReadBack }) => ({

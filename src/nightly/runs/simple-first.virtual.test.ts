@@ -217,7 +217,7 @@ test('a run whose trap for a bug stays empty is no pass for that bug', async () 
     const options = {
       seed: 1,
       chains,
-      faults: ['crash', 'ambush'],
+      faults: ['crash', 'ambush'] as const,
       durationMs: 60_000,
       system: await store.load(),
     };

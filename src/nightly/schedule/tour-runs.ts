@@ -6,7 +6,7 @@ import { PATIENCE } from '../../nemesis/chains/script.ts';
 import { LENGTH_FACTOR } from '../../nemesis/classics/classic-rounds.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
 import { FAST_CLOCK, listMissing } from '../../run/findings/coverage.ts';
-import { hasOtherChains } from '../../run/plan/draw-run.ts';
+import { hasChains } from '../../run/plan/draw-run.ts';
 import { chooseDurationMs, findFailoverMs, findTrueElectionMs } from '../../run/plan/duration.ts';
 import { MIN_DURATION_MS, shortestDurationMs } from '../../run/plan/phases.ts';
 import { LONGEST_RUN_MS } from '../budget.ts';
@@ -165,7 +165,7 @@ export class TourRuns {
   /** Whether the runs of a claim's tour also have the basics, and the faults that it lacks. */
   #isMixed(claim: Claim): boolean {
     const hasTour = this.laps.stops.some((stop) => stop.claim.name === claim.name);
-    return hasTour && hasOtherChains(this.#system, claim.faults);
+    return hasTour && hasChains(this.#system, claim.faults ?? drawableFaults(this.#system));
   }
 
   get #lanes(): number {

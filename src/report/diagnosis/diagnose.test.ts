@@ -5,6 +5,7 @@ import { check, type HistoryEvent } from '../../../checker/index.ts';
 import { checkGuarantee } from '../../../checker/other-criteria/guarantees/check-guarantee.ts';
 import { kafka } from '../../../checker/other-criteria/guarantees/kafka/kafka.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
+import { getFaultType } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { formatDiagnosis, formatSteps } from '../../run/findings/diagnosis.ts';
 import { prepareHistory } from '../history-report.ts';
@@ -172,7 +173,7 @@ describe('a run', () => {
         endNs: wrongNs + 1e9,
       }));
       const text = formatSteps(diagnoseStored({ ...input, verdict: { ...input.verdict, faults } }));
-      for (const { kind } of drawn.filter((fault) => fault.kind !== 'transfer'))
+      for (const { kind } of drawn.filter((fault) => !getFaultType(fault).isMomentary))
         expect(text.join()).toContain(kind);
     });
     fc.assert(property, { seed: 1, numRuns: 40 });

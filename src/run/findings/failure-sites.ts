@@ -3,7 +3,7 @@ import { workloads } from '../../../workloads/list.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { isStop } from '../../nemesis/faults/list.ts';
+import { getFaultType, isStop } from '../../nemesis/faults/list.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { FailureSite, LastStop, VerdictFile } from '../records/results.ts';
 import type { CounterexampleSummary } from './check-summary.ts';
@@ -16,8 +16,6 @@ const MAX_STOPS = 3;
  * longer.
  */
 const RECOVERY = { minMs: 5000, elections: 5 };
-/** A store should serve during these faults. */
-const MILD_FAULTS = ['slow', 'skew'];
 
 export function findRecoveryMs(electionTimeoutMs: number): number {
   return Math.max(RECOVERY.minMs, RECOVERY.elections * electionTimeoutMs);
@@ -77,7 +75,7 @@ function locateOutage(
   // A crash ends only when its node answers, which may never happen in an outage.
   const spans = faults
     .flatMap(({ kind, startNs, healingNs, endNs }) =>
-      startNs === null || MILD_FAULTS.includes(kind)
+      startNs === null || getFaultType({ kind }).isMild
         ? []
         : { startNs, endNs: healingNs ?? endNs ?? untilNs },
     )

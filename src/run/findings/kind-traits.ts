@@ -1,4 +1,4 @@
-import { getFaultType } from '../../nemesis/faults/list.ts';
+import { getFaultType, toKind } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 
 /** What a page needs to know about a kind of fault. See `FaultType`. */
@@ -13,7 +13,7 @@ export interface KindTraits {
 }
 
 export function describeKind(kind: string): KindTraits {
-  const type = getFaultType({ kind });
+  const type = getFaultType({ kind: toKind(kind) });
   if (!isBuiltInKind(kind)) return { group: type.group, noun: `the fault ${kind}`, label: kind };
   const { group, noun, label = kind.replace('-', ' '), leavesNodes, aftermath } = type;
   const { failsDisks, isMomentary } = type;
@@ -21,5 +21,5 @@ export function describeKind(kind: string): KindTraits {
 }
 
 export function isBuiltInKind(kind: string): boolean {
-  return faultKinds.includes(kind);
+  return faultKinds.includes(toKind(kind));
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { toKind } from '../../nemesis/faults/list.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { refuse } from '../../testing/virtual/server.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
@@ -8,7 +9,7 @@ import { planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 
 const AGED = { seed: 3, upgrade: 'release=1..2', durationMs: 40_000 };
-const FAULTS = ['crash', 'replace-node', 'compact'];
+const FAULTS = ['crash', 'replace-node', 'compact'].map(toKind);
 
 function makeStore(flaws: Flaws = {}) {
   const offers = ['leads', 'faults', 'retireNode', 'enrollNode', 'promoteNode'] as const;

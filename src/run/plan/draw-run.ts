@@ -144,7 +144,9 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     const load = { nodes, workload, keys, concurrency, rate };
     return { ...drawn, ...load, ...(latency && { latency }), settings: { ...settings, ...chosen } };
   };
-  if (fixed.scenario?.isClassic || (fixed.chains?.tour && !hasOtherChains(system, fixed.faults))) {
+  const isTourAlone =
+    fixed.chains?.tour && !hasChains(system, fixed.faults ?? drawableFaults(system));
+  if (fixed.scenario?.isClassic || isTourAlone) {
     const hasKeys = readsKeys(random, system, shape);
     const { clients } = drawClients(random, system, fixed, { ...shape, hasKeys });
     const usual = clients.scouts ? { scouts: clients.scouts } : {};
@@ -173,12 +175,13 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   return complete(drawn, fixed.latency ?? latency);
 }
 
-/** Whether a run of a tour can mix its classics with chains of all its kinds of fault. */
-export function hasOtherChains(
-  system: System,
-  faults: readonly FaultKind[] = drawableFaults(system),
+/** Whether a run with these kinds of fault plays chains. Otherwise it gets timed faults. */
+export function hasChains(
+  system: Pick<System, 'cluster' | 'faultSources'>,
+  faults: readonly FaultKind[],
 ): boolean {
-  return getTraits(system).usesContainers && canFormChains(faults);
+  const { hasChains = getTraits(system).usesContainers } = system.faultSources ?? {};
+  return hasChains && canFormChains(faults);
 }
 
 function drawShape(random: Random, system: System, fixed: FixedOptions): RunShape {
@@ -215,13 +218,13 @@ function drawFaults(random: Random, system: System, fixed: FixedOptions, shape: 
   const context = { nodes, faultPhaseMs, electionTimeoutMs: findFailoverMs(system), system };
   const drawable = drawableFaults(system);
   const offered = { ...context, kinds: drawable, isDirected };
-  const chosen = fixed.faults ?? chooseKinds(random.fork('faults'), offered, usesContainers);
+  const chosen = fixed.faults ?? chooseKinds(random.fork('faults'), offered);
   const harmless = chosen.filter((kind) => !fixed.chains?.avoids?.includes(kind));
   // Only chains are stored for a replay. Any other run must follow from its seed.
   const faults = canFormChains(harmless) ? harmless : chosen;
   const hasKeys = faults.length > 0 && readsKeys(random, system, shape);
   const { clients, concurrency, rate } = drawClients(random, system, fixed, { ...shape, hasKeys });
-  const hasChains = usesContainers && canFormChains(faults);
+  const isChained = hasChains(system, faults);
   const options: DrawOptions = {
     ...context,
     kinds: faults,
@@ -236,7 +239,7 @@ function drawFaults(random: Random, system: System, fixed: FixedOptions, shape: 
       listTimedKinds(system, faults),
     ),
   };
-  const schedule = hasChains
+  const schedule = isChained
     ? planChains(
         { ...options, system },
         {
@@ -265,7 +268,7 @@ function drawFaults(random: Random, system: System, fixed: FixedOptions, shape: 
     drawMajorities(
       random.fork('majorities'),
       listReplicas(system, nodes),
-      hasChains && isVolatile(system, nodes) ? faults.filter((kind) => kind !== 'crash') : faults,
+      isChained && isVolatile(system, nodes) ? faults.filter((kind) => kind !== 'crash') : faults,
     );
   const aging = fixed.upgrade === undefined ? [] : drawAging(fixed.seed, options);
   const scenario = {
@@ -399,10 +402,10 @@ export function canFormChains(kinds: readonly FaultKind[]): boolean {
  * enough.
  */
 export function listTimedKinds(
-  runtime: Pick<System, 'cluster'>,
+  system: Pick<System, 'cluster' | 'faultSources'>,
   kinds: readonly FaultKind[],
 ): readonly FaultKind[] {
-  return getTraits(runtime).usesContainers && canFormChains(kinds) ? ['crash'] : kinds;
+  return hasChains(system, kinds) ? ['crash'] : kinds;
 }
 
 function planChains(
@@ -427,11 +430,10 @@ function listPossible(options: DrawOptions): readonly FaultKind[] {
 /** A run of chains has all kinds that go together, because each chain takes only a few. */
 function chooseKinds(
   random: Random,
-  options: DrawOptions,
-  usesContainers: boolean,
+  options: DrawOptions & { readonly system: System },
 ): readonly FaultKind[] {
   const all = listPossible(options);
-  const kinds = usesContainers && canFormChains(all) ? all : drawKinds(random, options);
+  const kinds = hasChains(options.system, all) ? all : drawKinds(random, options);
   const conflict = findConflict(kinds);
   const dropped = conflict && random.fork('conflict').pick(conflict.pair);
   return options.kinds.filter((kind) => kinds.includes(kind) && kind !== dropped);

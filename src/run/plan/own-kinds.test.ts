@@ -40,10 +40,11 @@ async function planSeeds(keys: string) {
 const listKinds = (plans: Awaited<ReturnType<typeof planSeeds>>) =>
   [...new Set(plans.flatMap(({ config }) => config.faults))].sort();
 
-test("a file without a list keeps its kinds, gets its client's, and a pass names the others", async () => {
+test("a file without a list gets the safe kinds and its client's, and a pass names the others", async () => {
   const plans = await planSeeds('');
   expect(listKinds(plans)).toEqual([
     'compact',
+    'connection-reset',
     'crash',
     'hold',
     'partition',

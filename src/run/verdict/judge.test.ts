@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { DiskStop } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import { strikeAt } from '../testing/recorded-run.ts';
 import { findBypass } from './bypass.ts';
 import { judge, type RunFacts } from './judge.ts';
@@ -509,8 +510,9 @@ describe("a client's fault that may never have ended", () => {
 it('a request without a proven effect counts only if an ambush has struck its node meanwhile', () => {
   const judgeWith = (atS: number, node: number) => {
     const ambush = { ...fault('ambush', true), strikes: [strikeAt('sync:db', atS, node)] };
-    const request = { ...fault('defragment', null), inForceNs: 2e9 };
-    return judge(facts({ kinds: ['ambush', 'defragment'], faults: [ambush, request] })).verdict;
+    const request = { ...fault(toKind('defragment'), null), inForceNs: 2e9 };
+    return judge(facts({ kinds: ['ambush', toKind('defragment')], faults: [ambush, request] }))
+      .verdict;
   };
   expect([judgeWith(1, 1), judgeWith(3, 1), judgeWith(1, 2)]).toEqual([
     'valid',

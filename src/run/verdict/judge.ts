@@ -11,7 +11,7 @@ import type { DiskStop } from '../../contract/trace-check.ts';
 import type { CatchUpRecord } from '../../nemesis/catch-ups.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { findInterruption } from '../../nemesis/fault-record.ts';
-import { getFaultType } from '../../nemesis/faults/list.ts';
+import { getFaultType, toKind } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import type { RecoveryRecord } from '../../nemesis/recovery.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
@@ -389,9 +389,9 @@ function explainGaps({ disturbedNodes: nodes = [], timeouts }: RunFacts): Findin
 
 function findUnfinishedFaults({ unfinished = [], faults, nodeNames }: RunFacts): Finding[] {
   const own = unfinished.map(
-    ({ name: fault, node, reason: detail }): Finding => ({
+    ({ name, node, reason: detail }): Finding => ({
       kind: 'unfinished fault',
-      fault,
+      fault: toKind(name),
       name: nodeName(node, nodeNames),
       detail,
     }),
@@ -517,7 +517,10 @@ function listUntestedKinds(facts: RunFacts): readonly FaultKind[] {
   const interrupted = faults.filter(
     (fault) => fault.hadEffect === null && findInterruption(fault, strikes),
   );
-  const settled = [...counted, ...interrupted, ...listIdleFaults(facts)];
+  const harmless = faults.filter(
+    (fault) => counted.length > 0 && fault.state === 'done' && getFaultType(fault).mayFindNothing,
+  );
+  const settled = [...counted, ...interrupted, ...harmless, ...listIdleFaults(facts)];
   return kinds.filter((kind) => !settled.some((fault) => fault.kind === kind));
 }
 

@@ -403,6 +403,15 @@ export class ComposeCluster implements Cluster {
     await this.#requireRunning().links.dropPackets(links, loss?.dropPercent ?? 0);
   }
 
+  /** A node may give up when it loses its connections, as after a short cut. */
+  async resetConnections(links: readonly Link[]): Promise<number> {
+    const { hindrances } = this.#parts.processes;
+    hindrances.cut(links, 'reset');
+    const count = await this.#requireRunning().links.closeConnections(links);
+    hindrances.join(links, 'reset');
+    return count;
+  }
+
   async hold(links: readonly Link[]): Promise<void> {
     this.#parts.processes.hindrances.cut(links, 'hold');
     await this.#requireRunning().links.inject(links, { kind: 'hold' });

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
+import { toKind } from '../../nemesis/faults/list.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { NO_RECORDS } from '../../report/records/node-records.ts';
 import { violationRun } from '../../report/testing/bad-runs.ts';
@@ -36,7 +37,9 @@ function formatWith(text: string, times = 1): string {
       verdict: {
         ...verdict,
         failure: { kind: 'answer', name: text, statement: { claim: text, proof: text } },
-        faults: verdict.faults.flatMap((fault) => many({ ...fault, what: text, kind: text })),
+        faults: verdict.faults.flatMap((fault) =>
+          many({ ...fault, what: text, kind: toKind(text) }),
+        ),
         assumptions: many(text),
         story: lines,
       },

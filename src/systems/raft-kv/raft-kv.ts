@@ -47,7 +47,7 @@ const ABILITIES: ReadonlySet<Ability> = new Set<Ability>([
 ]);
 const MORE_ABILITIES = {
   sim: ['hold-type', 'lossy', 'disk', 'ambush'],
-  docker: ['restart', 'crash-points', 'packet-loss'],
+  docker: ['restart', 'crash-points', 'packet-loss', 'connection-reset'],
 } as const;
 const MESSAGE_TYPES: readonly PeerMessage['type'][] = [
   'voteRequest',

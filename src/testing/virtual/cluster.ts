@@ -299,6 +299,12 @@ export class VirtualCluster implements EngineCluster {
     this.set.links.change(links, { dropPercent: loss?.dropPercent ?? 0 });
   }
 
+  async resetConnections(links: readonly Link[]): Promise<number> {
+    this.#processes.hindrances.cut(links, 'reset');
+    this.#processes.hindrances.join(links, 'reset');
+    return this.set.links.reset(links);
+  }
+
   async heal(): Promise<void> {
     await Promise.all(this.nodes.map((node) => this.resume(node)));
     this.set.links.healAll();

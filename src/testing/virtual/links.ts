@@ -8,7 +8,7 @@ type Carries = 'requests' | 'replies';
 const HEALTHY = { isBlocked: false, isHeld: false, latencyMs: 0, dropPercent: 0 };
 
 /** The faults and the counters of one kind of message in one direction. */
-type StreamState = typeof HEALTHY & { offered: number; received: number; dropped: number };
+type StreamState = typeof HEALTHY & Record<'offered' | 'received' | 'dropped' | 'resets', number>;
 
 /** The links between all nodes and client hosts of a virtual cluster. */
 export class VirtualLinks {
@@ -22,7 +22,7 @@ export class VirtualLinks {
   get(from: Endpoint, to: Endpoint): Record<Carries, StreamState> {
     const known = this.#streams.get(from)?.get(to);
     if (known !== undefined) return known;
-    const unused = { ...HEALTHY, offered: 0, received: 0, dropped: 0 };
+    const unused = { ...HEALTHY, offered: 0, received: 0, dropped: 0, resets: 0 };
     const streams = { requests: { ...unused }, replies: { ...unused } };
     this.#streams.set(from, (this.#streams.get(from) ?? new Map()).set(to, streams));
     return streams;
@@ -31,6 +31,21 @@ export class VirtualLinks {
   change(links: readonly Link[], faults: Partial<typeof HEALTHY>): void {
     for (const { from, to, carries } of listStreams(links))
       Object.assign(this.get(from, to)[carries], faults);
+  }
+
+  /**
+   * Breaks the connections that carry these links, and returns their number. A connection is open
+   * once its first request has arrived.
+   */
+  reset(links: readonly Link[]): number {
+    const open = new Set<StreamState>();
+    for (const { from, to, carries } of listStreams(links)) {
+      const [caller, callee] = carries === 'requests' ? [from, to] : [to, from];
+      const { requests } = this.get(caller, callee);
+      for (const stream of [requests, this.get(callee, caller).replies]) stream.resets += 1;
+      if (requests.received > 0) open.add(requests);
+    }
+    return open.size;
   }
 
   healAll(): void {
@@ -56,15 +71,17 @@ export class VirtualLinks {
   /**
    * Resolves when a message has arrived.
    *
-   * @throws Error when the cut ends that has dropped it
+   * @throws Error when the cut ends that has dropped it, or when its connection is reset
    */
   async carry(from: Endpoint, to: Endpoint, carries: Carries, usualMs: number): Promise<void> {
     const stream = this.get(from, to)[carries];
+    const { resets } = stream;
     await this.#machine.sleep(usualMs + stream.latencyMs);
     let isLost = false;
     await this.#machine.until(() => {
-      isLost ||= stream.isBlocked;
-      return isPassable(stream);
+      const isReset = stream.resets > resets;
+      isLost ||= stream.isBlocked || isReset;
+      return isPassable(stream) || (isReset && !stream.isBlocked);
     });
     if (isLost) throw new Error('connection reset');
     stream.received += 1;

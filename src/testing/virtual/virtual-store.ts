@@ -50,6 +50,12 @@ export interface VirtualStoreOptions extends RouteOptions, ReplicationTimes {
   readonly onCluster?: (cluster: VirtualCluster) => unknown;
 }
 
+/** The options of a run, in which a test may name any kind of fault. */
+interface VirtualRunOptions extends Omit<Partial<RunOptions>, 'faults'> {
+  readonly faults?: readonly string[];
+  readonly steps?: readonly object[];
+}
+
 /**
  * A user's store in containers, with its folder and its results, that needs neither Docker nor real
  * time. README.md in this folder shows how to use it.
@@ -96,7 +102,7 @@ export class VirtualStore {
    * some.
    */
   async run(
-    { steps, ...options }: Partial<RunOptions> & { readonly steps?: readonly object[] } = {},
+    { steps, ...options }: VirtualRunOptions = {},
     request: Partial<RunRequest> = {},
   ): Promise<RunOutcome> {
     const system = options.system ?? (await this.load());
@@ -104,7 +110,7 @@ export class VirtualStore {
     if (steps) writeFileSync(scenario, stringify({ name: 'test', steps }));
     const faults = steps ? { scenario } : { faults: [] };
     return await executeRun({
-      ...planRun({ ...USUAL_RUN, ...faults, ...options, system }),
+      ...planRun({ ...USUAL_RUN, ...faults, ...(options as Partial<RunOptions>), system }),
       results: this.results,
       command: 'npx splitbrain run',
       store: { system: this.folder },

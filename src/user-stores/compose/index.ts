@@ -191,6 +191,7 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
     'slow',
     'hold',
     'packet-loss',
+    'connection-reset',
     'crash',
     'restart',
     'pause',

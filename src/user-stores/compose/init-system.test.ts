@@ -221,7 +221,7 @@ test('init prints the tiers, what it left out, and all open questions, and write
 
     # The kinds of fault that random runs may use. Remove those that your store does not promise to survive: with power-cut, it must
     # sync each write before it answers. Add the names of the faults that your client exports.
-    faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
+    faults: [partition, slow, hold, connection-reset, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 
     # Optional: any majority of the nodes must be able to serve without the others. If a node may need each of its peers, write: other
     # quorum: majority

@@ -70,7 +70,7 @@ test('a run that saw late files and had no crash is not valid', async () => {
 
 test.each([
   ['nodes that never write', '', {}],
-  ['faults that the user chose', 'timer', { faults: ['partition'] }],
+  ['faults that the user chose', 'timer', { faults: ['partition'] as const }],
 ])('%s get no crash, and pass', async (_, words, options) => {
   const first = await plan(words, options);
   const { planned, verdict } = await simulatePlan(first);

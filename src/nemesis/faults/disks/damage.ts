@@ -34,6 +34,7 @@ export const damage: FaultType<DamageFault> = {
   }),
   abilities: ['damage'],
   evidence: [],
+  weakensMajority: true,
   takes: 'node',
   // A node may stop each time that it meets the damage.
   restartsNodes: 'often',

@@ -104,6 +104,8 @@ export const partition: FaultType<PartitionFault> = {
   },
   drawing: {
     schedule: 'disruptions',
+    // Of all ways to keep a node away, it costs least time.
+    weight: 4,
     suitsRaft: true,
     nodesMin: 2,
     begin:

@@ -25,6 +25,7 @@ export const slow: FaultType<SlowFault> = {
   fields: z.strictObject({ ...linkChoice, latency: duration, jitter: duration.optional() }),
   abilities: ['slow'],
   evidence: [],
+  isMild: true,
   takes: null,
   problem: choiceProblem,
   plan: (fault, scene, changes) => {

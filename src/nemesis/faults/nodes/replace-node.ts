@@ -22,6 +22,8 @@ export const replaceNode: FaultType<ReplaceNodeFault> = {
   abilities: ['replace'],
   evidence: [],
   // It waits for its turn.
+  weakensMajority: true,
+  isRequest: true,
   takes: null,
   // A node that is no member may keep exiting.
   restartsNodes: 'often',

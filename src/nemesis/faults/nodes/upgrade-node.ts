@@ -23,6 +23,8 @@ export const upgradeNode: FaultType<UpgradeNodeFault> = {
   abilities: ['upgrade'],
   evidence: [],
   // It waits for its turn.
+  weakensMajority: true,
+  isRequest: true,
   takes: null,
   restartsNodes: 'once',
   plan: (fault, scene, { maintenance }) => {

@@ -18,6 +18,7 @@ import {
   otherServicesRules,
   redirectRule,
 } from './rules.ts';
+import { countConnections } from './sockets.ts';
 import {
   faultKey,
   findStreams,
@@ -154,6 +155,18 @@ export class Links {
       await this.#setCutRules();
       await this.#options.toxics.heal(findRouteStreams(streams, this.#routes), kind);
       this.#releaseLater();
+    });
+  }
+
+  /** As `Cluster.resetConnections`. */
+  closeConnections(links: readonly Link[]): Promise<number> {
+    return this.#inTurn(async () => {
+      const streams = findRouteStreams(findStreams(links), this.#routes);
+      const routes = this.#routes.filter(({ name }) => streams.some(({ proxy }) => proxy === name));
+      const ports = routes.map(({ proxyPort }) => proxyPort);
+      const count = await countConnections(this.#options.holders.sidecar, ports);
+      await this.#options.toxics.close(streams);
+      return count;
     });
   }
 

@@ -15,8 +15,8 @@ import { Holders } from './holders.ts';
 import { Links } from './links.ts';
 import { openLoopbackPorts } from './loopback-ports.ts';
 import { initialRules } from './rules.ts';
-import { findCloggedPorts } from './send-queues.ts';
 import { openSidecar, type SidecarOptions, startPrograms } from './sidecar.ts';
+import { findCloggedPorts } from './sockets.ts';
 import { Toxics } from './toxics.ts';
 
 /** An engine in a virtual machine may need seconds to forward a published port. */

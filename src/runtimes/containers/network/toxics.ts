@@ -2,7 +2,7 @@ import type { Latency, Toxic, Toxiproxy, Proxy as ToxiproxyProxy } from 'toxipro
 import { HarnessError } from '../../../base/errors.ts';
 import type { Link } from '../../../base/network.ts';
 import { proxyName } from '../engine/names.ts';
-import type { CloggedPorts } from './send-queues.ts';
+import type { CloggedPorts } from './sockets.ts';
 import { connectToxiproxy, interruptDelay, listToxics, setDelay } from './toxiproxy-api.ts';
 
 /** A proxy that listens on a port of Toxiproxy's container. */
@@ -113,7 +113,7 @@ export class Toxics {
   async heal(streams: readonly ProxyStream[], kind: LinkFault['kind']): Promise<void> {
     const healed = streams.filter((stream) => this.#inForce.delete(faultKey(stream, kind)));
     if (healed.length === 0) return;
-    if (kind === 'block') await this.#endCuts(healed);
+    if (kind === 'block') await this.close(healed);
     else if (kind === 'slow') await this.#endDelays(healed);
     else await this.release();
     await this.#verify(healed);
@@ -153,6 +153,16 @@ export class Toxics {
     await Promise.all(resets);
   }
 
+  /**
+   * Closes the connections of these streams, also idle ones, which the toxic `reset_peer` would
+   * spare. It resets only what is clogged: Toxiproxy never frees the data in a deleted proxy.
+   */
+  async close(streams: readonly ProxyStream[]): Promise<void> {
+    const clogged = streams.filter(await this.#findClogged());
+    const others = streams.filter(({ proxy }) => !clogged.some((stream) => stream.proxy === proxy));
+    await Promise.all([this.reset(clogged), ...others.map((stream) => this.#discard(stream))]);
+  }
+
   /** Deletes a proxy for good, with its faults. */
   async remove(proxy: string): Promise<void> {
     const open = this.#getProxy(proxy);
@@ -183,13 +193,6 @@ export class Toxics {
     }
     const proxy = await closed.update({ ...route, enabled: true });
     this.#proxies.set(name, { plan, proxy, toxics });
-  }
-
-  /** Resets only what is clogged: Toxiproxy never frees the data that waits in a deleted proxy. */
-  async #endCuts(streams: readonly ProxyStream[]): Promise<void> {
-    const clogged = streams.filter(await this.#findClogged());
-    const others = streams.filter(({ proxy }) => !clogged.some((stream) => stream.proxy === proxy));
-    await Promise.all([this.reset(clogged), ...others.map((stream) => this.#discard(stream))]);
   }
 
   /**

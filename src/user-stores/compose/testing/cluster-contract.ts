@@ -199,6 +199,18 @@ export function testClusterContract(
 
   const TO_C1: readonly Link[] = [{ from: 1, to: 'c1', carries: 'replies' }];
 
+  test('a reset breaks the open connections of its links, and lets new ones through', async () => {
+    await cluster.hold?.(TO_C1);
+    const waiting = attempt(1, 'reset', 1, { timeoutMs: PATIENCE_MS });
+    await until(async () => (await insist(1, 'reset', null, 1)) === 1);
+    expect(await cluster.resetConnections?.([{ from: 'c3', to: 1, carries: 'both' }])).toBe(0);
+    expect(await cluster.resetConnections?.(FROM_C1)).toBeGreaterThan(0);
+    const { type, error } = await waiting;
+    expect([type, error === 'timeout']).toEqual(['info', false]);
+    await cluster.release?.(TO_C1);
+    expect(await insist(1, 'reset')).toBe(1);
+  });
+
   test.each([
     ['block', 'unblock'],
     ['hold', 'release'],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findCloggedPorts } from './send-queues.ts';
+import { findCloggedPorts } from './sockets.ts';
 
 test('a node that does not read clogs a stream, but a gateway that waits for Toxiproxy does not', async () => {
   const table = `0: 020012AC:9C40 030012AC:EE48 01 00010000:00000000

@@ -1,3 +1,4 @@
+/** Reads the kernel's table of the TCP sockets in Toxiproxy's network. */
 import type { RemoteShell } from '../../remote/shell.ts';
 
 /**
@@ -9,6 +10,8 @@ const CLOGGED_BYTES = 8192;
  * bytes, its timer, and how often it has sent them again.
  */
 const OPEN_SOCKET = /^ *\d+: (\w+):(\w+) (\w+):(\w+) 0[18] (\w+):\w+(?: (\w+):\w+ (\w+))?/gm;
+/** The local port of an established connection. */
+const CONNECTED_PORT = /^ *\d+: \w+:(\w+) \w+:\w+ 01 /gm;
 /** The timer of a socket whose receiver has no room. */
 const PROBE_TIMER = '04';
 
@@ -40,4 +43,15 @@ export async function findCloggedPorts(
     if (from !== to) ports.remote.add(Number(`0x${remote}`));
   }
   return ports;
+}
+
+/** How many connections Toxiproxy has accepted on these ports, and not yet closed. */
+export async function countConnections(
+  shell: Pick<RemoteShell, 'run'>,
+  ports: readonly number[],
+): Promise<number> {
+  const table = await shell.run('cat /proc/net/tcp*');
+  return [...table.matchAll(CONNECTED_PORT)].filter(([, port]) =>
+    ports.includes(Number(`0x${port}`)),
+  ).length;
 }

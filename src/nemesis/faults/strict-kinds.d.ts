@@ -1,0 +1,11 @@
+/**
+ * Lets the compiler find a misspelled kind of fault in this repository: here, all kinds of a client
+ * look like `own`, and only `toKind` turns a string into a kind. The package lacks this file.
+ */
+import './list.ts';
+
+declare module './list.ts' {
+  interface OwnKinds {
+    readonly name: 'own';
+  }
+}
