@@ -3,7 +3,12 @@ import { parseDurationMs } from '../../src/base/duration.ts';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { NIGHT_DURATION } from '../../src/cli/nightly/options.ts';
 import { readClaims, toRunOptions } from '../../src/nightly/claims/read-claims.ts';
-import { type PlannedRun, planRun, type RunOptions } from '../../src/run/plan/plan.ts';
+import {
+  type PlannedRun,
+  type PlanOptions,
+  planRun,
+  type RunOptions,
+} from '../../src/run/plan/plan.ts';
 import { bundledSystem } from '../../src/systems/index.ts';
 import type { Mutant } from './mutant.ts';
 
@@ -29,7 +34,13 @@ function chooseOptions(seed: number): Partial<RunOptions> {
 }
 
 /** The run that `nightly` does in the simulator for a new seed. Its claims take turns. */
-export function planNightly(seed: number, { faults }: Pick<Mutant, 'faults'> = {}): PlannedRun {
-  const options = { ...chooseOptions(seed), ...(faults && { faults }) };
-  return planRun({ seed, system, durationMs, ...options });
+export function planNightly(seed: number, mutant: Pick<Mutant, 'faults'> = {}): PlannedRun {
+  return planRun(chooseNightlyOptions(seed, mutant));
+}
+
+export function chooseNightlyOptions(
+  seed: number,
+  { faults }: Pick<Mutant, 'faults'>,
+): PlanOptions {
+  return { seed, system, durationMs, ...chooseOptions(seed), ...(faults && { faults }) };
 }

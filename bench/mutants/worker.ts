@@ -4,9 +4,10 @@ import { simulate } from '../../src/run/simulate/simulate.ts';
 import type { ServerRules } from '../../src/store/server/rules.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import type { Mutant } from './mutant.ts';
-import { planNightly } from './nightly-plan.ts';
+import { chooseNightlyOptions, planNightly } from './nightly-plan.ts';
 import { loadPlanted } from './programs/plant.ts';
 import { runWith, type SearchResult, search } from './search.ts';
+import { planWithSource } from './sources/sources.ts';
 
 /** What all work for a benchmark's thread has in common. */
 interface TimedTask {
@@ -18,6 +19,8 @@ interface TimedTask {
 export interface SearchTask extends TimedTask {
   readonly id: string;
   readonly firstSeed: number;
+  /** One of `SOURCES`. Default: the faults of a night */
+  readonly source?: string | undefined;
   readonly budgetSeconds: number;
 }
 
@@ -55,7 +58,8 @@ const warmUp = search(() => ({}), planNightly, WARM_UP_SECONDS);
 export default async function searchFor(task: SearchTask): Promise<SearchResult | null> {
   if (isLate(task)) return null;
   await warmUp;
-  const plan = (seed: number) => planNightly(seed, findMutant(task.id));
+  const plan = (seed: number) =>
+    planWithSource(task.source, chooseNightlyOptions(seed, findMutant(task.id) ?? {}));
   return await search(rulesOf(task.id), plan, task.budgetSeconds, task.firstSeed);
 }
 
