@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { parseDurationMs } from '../../src/base/duration.ts';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { NIGHT_DURATION } from '../../src/cli/nightly/options.ts';
-import { readClaims, toRunOptions } from '../../src/nightly/claims/read-claims.ts';
+import { toRunOptions } from '../../src/nightly/claims/claim-runs.ts';
+import { readClaims } from '../../src/nightly/claims/read-claims.ts';
 import {
   type PlannedRun,
   type PlanOptions,

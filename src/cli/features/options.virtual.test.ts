@@ -13,7 +13,8 @@ import {
 } from '../../contract/run-options.ts';
 import { makeClaimReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
 import { type Claim, encodeConditions } from '../../nightly/claims/claim.ts';
-import { readClaims, toRunOptions } from '../../nightly/claims/read-claims.ts';
+import { toRunOptions } from '../../nightly/claims/claim-runs.ts';
+import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { readRunFile } from '../../run/records/folder.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';

@@ -1,16 +1,15 @@
 import { appendFileSync } from 'node:fs';
 import { visible } from '../../../checker/core/history/visible.ts';
 import type { BugBrief } from '../../report/night/briefing.ts';
+import { briefBug, briefDoubt } from '../../report/night/briefing.ts';
+import { listFigures } from '../../report/night/figures.ts';
+import type { ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
 import {
-  briefBug,
-  briefDoubt,
   describeTested,
   listNotices,
   listUnchecked,
   listWarnings,
-} from '../../report/night/briefing.ts';
-import { listFigures } from '../../report/night/figures.ts';
-import type { ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
+} from '../../report/night/scope.ts';
 import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
 import { inconclusiveLines } from './night-view.ts';

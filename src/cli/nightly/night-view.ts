@@ -9,15 +9,11 @@ import { countTotals, readRuns } from '../../nightly/run-list.ts';
 import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
 import type { CurrentRun } from '../../nightly/runs/runner.ts';
 import { refutesClaim } from '../../nightly/tally.ts';
-import {
-  listNotices,
-  listUnchecked,
-  listWarnings,
-  selectBlocking,
-} from '../../report/night/briefing.ts';
+import { selectBlocking } from '../../report/night/briefing.ts';
 import { listFigures } from '../../report/night/figures.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { BugRow, ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
+import { listNotices, listUnchecked, listWarnings } from '../../report/night/scope.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { describePhase, showLiveLines } from '../terminal/progress.ts';
 import { columnsOf, formatClock, quoteLines, wrap } from '../terminal/text.ts';

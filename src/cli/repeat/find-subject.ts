@@ -1,4 +1,5 @@
 /** Finds the failure that the argument of `repeat` names, and the store to run it on. */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { forReader, restateCommand } from '../../base/command-line.ts';
@@ -12,7 +13,7 @@ import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
 import { makeFileReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
 import { DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
-import { toRunOptions } from '../../nightly/claims/read-claims.ts';
+import { toRunOptions } from '../../nightly/claims/claim-runs.ts';
 import { Lineage } from '../../nightly/ledger/lineage.ts';
 import {
   type PastNights,

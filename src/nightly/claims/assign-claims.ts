@@ -6,7 +6,7 @@ import { type FaultKind, getFaultType } from '../../nemesis/faults/list.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
 import { type PlanOptions, planRun } from '../../run/plan/plan.ts';
 import type { Claim } from './claim.ts';
-import { toRunOptions } from './read-claims.ts';
+import { toRunOptions } from './claim-runs.ts';
 
 /** Which claims a night can test in each runtime. */
 export interface ClaimsByRuntime {

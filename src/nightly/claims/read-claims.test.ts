@@ -7,7 +7,8 @@ import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { Settings } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { type Claim, DEFAULT_CLAIM, encodeConditions, PLANTED_BUG } from './claim.ts';
-import { fitClaims, readClaims, toRunOptions, withOwnKinds } from './read-claims.ts';
+import { fitClaims, toRunOptions, withOwnKinds } from './claim-runs.ts';
+import { readClaims } from './read-claims.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);

@@ -1,7 +1,8 @@
+/** Reads and checks the claims in a `splitbrain.yaml`. */
+
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import {
   ADJECTIVES,
@@ -24,18 +25,12 @@ import {
 } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
-import type { Settings, System } from '../../contract/system.ts';
-import type { TourOrders } from '../../contract/tried.ts';
-import { listReleaseSettings } from '../../contract/upgrade.ts';
-import { listClassics } from '../../nemesis/classics/library.ts';
+import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { listByKind, toKind } from '../../nemesis/faults/list.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
-import { chooseDurationMs, findTrueElectionMs } from '../../run/plan/duration.ts';
-import { withScenario } from '../../run/plan/options.ts';
-import { MIN_DURATION_MS, planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee, isOwnWorkload, planRun, type RunOptions } from '../../run/plan/plan.ts';
 import {
   type Claim,
@@ -47,6 +42,7 @@ import {
   REAL_TIME_EVIDENCE,
   type RequiredEvidence,
 } from './claim.ts';
+import { toRunOptions } from './claim-runs.ts';
 
 const TEXT_KEYS = { names: ['name', 'scenario'], settings: 'set' };
 
@@ -67,7 +63,7 @@ const EXPECTED = {
 } as const;
 
 /**
- * The claims in a `splitbrain.yaml`. A store without any claims to be linearizable. If no claim
+ * The claims in a `splitbrain.yaml`. Without claims, the store is tested for linearizability. If no claim
  * expects a violation, a planted bug is added.
  *
  * @param file null for a program that was named with `--node`
@@ -123,7 +119,7 @@ export function addSelfCheck(read: readonly Claim[]): readonly Claim[] {
   // A client that can only transact cannot run the usual workload.
   if (read.some(({ workload }) => workload === 'bank'))
     return [...read, { ...PLANTED_BUG, workload: 'bank' }];
-  // Nor can one that only has queues.
+  // A client that only has queues cannot run it either.
   const queue = read.find(({ workload }) => workload === 'total-queue');
   if (queue?.guarantee !== undefined)
     return [...read, { ...PLANTED_BUG, workload: 'total-queue', guarantee: queue.guarantee }];
@@ -132,102 +128,6 @@ export function addSelfCheck(read: readonly Claim[]): readonly Claim[] {
   const { consistency } = read.find((other) => isForSingleOperations(other.consistency)) ?? {};
   if (consistency !== undefined) return [...read, { ...PLANTED_BUG, consistency }];
   return [...read, { ...PLANTED_BUG, consistency: 'strict-serializable' }];
-}
-
-/**
- * Makes sure that each claim's faults fit into its runs.
- *
- * @param isChosen whether the user chose this length. Otherwise runs are made longer where they
- *   must be
- * @throws UsageError if the user's length is too short
- */
-export function fitClaims(
-  claims: readonly Claim[],
-  system: System,
-  { durationMs, isChosen }: { readonly durationMs: number; readonly isChosen: boolean },
-): readonly Claim[] {
-  planPhases(durationMs);
-  return claims.map((claim) => {
-    if (isSelfTest(claim, system)) return { ...claim, durationMs: MIN_DURATION_MS };
-    // Some runs of each night keep the true time.
-    const options = { seed: 1, system: { ...system, speed: 1 }, ...toRunOptions(claim) };
-    if (!isChosen && claim.scenario === undefined) {
-      const neededMs = chooseDurationMs(durationMs, findTrueElectionMs(system), claim.faults);
-      return { ...claim, durationMs: neededMs };
-    }
-    try {
-      planRun({ ...options, durationMs });
-      return claim;
-    } catch (error) {
-      if (!(error instanceof UsageError)) throw error;
-      if (isChosen) throw new UsageError(`the claim '${claim.name}': ${error.message}`);
-      return { ...claim, durationMs: planRun(options).config.durationMs };
-    }
-  });
-}
-
-/**
- * The planted bug is in the clients. So where time is real, it gets the shortest run, without
- * faults.
- */
-function isSelfTest({ hasPlantedBug = false }: Claim, system: System): boolean {
-  return hasPlantedBug && !getTraits(system).hasVirtualTime;
-}
-
-/**
- * The claim for one run. If it was restored from a time when the store listed other kinds of fault,
- * the seed draws from those: fewer kinds must not pass for a fix.
- */
-export function withOwnKinds(
-  claim: Claim,
-  system: System,
-  { seed, durationMs }: { readonly seed: number; readonly durationMs: number },
-): Claim {
-  if (isSelfTest(claim, system)) return { ...claim, faults: [] };
-  const { faults, scenario, drawnFrom } = claim;
-  const isCurrent = isDeepStrictEqual(drawnFrom, system.faultList?.kinds.toSorted());
-  if (faults !== undefined || scenario !== undefined || isCurrent) return claim;
-  const faultList = drawnFrom && {
-    kinds: possibleFaults(system).filter((kind) => drawnFrom.includes(kind)),
-    error: (_: number, message: string) => new UsageError(message),
-  };
-  const { config } = planRun({ seed, durationMs, system: { ...system, faultList } });
-  return { ...claim, faults: config.faults };
-}
-
-/** The settings of each release in the upgrades of these claims, and of their scenarios. */
-export function listReleases(claims: readonly Claim[], system: System): readonly Settings[] {
-  if (!system.canUpgrade) return [];
-  return claims.flatMap((claim) => {
-    const { upgrade, settings = {} } = withScenario({ seed: 1, system, ...toRunOptions(claim) });
-    if (upgrade === undefined) return [];
-    return listReleaseSettings({ settings, upgrade }).map((release) =>
-      system.chooseSettings(release),
-    );
-  });
-}
-
-/** What a claim decides about each of its runs. */
-export function toRunOptions(claim: Claim): Omit<RunOptions, 'seed' | 'system' | 'durationMs'> {
-  const { settings, faults, scenario, expect, guarantee } = claim;
-  return {
-    settings,
-    ...pickByRole(claim, ...CLAIM_ROLES),
-    ...(faults !== undefined && { faults }),
-    ...(scenario !== undefined && { scenario }),
-    // One expected violation is enough. A guarantee is checked only at the end.
-    ...(expect === 'violation' && guarantee === undefined && { stopOnViolation: true }),
-  };
-}
-
-/** The same for a run of the tour. Its clients and keys suit all classics, unless it has only one. */
-export function toTourOptions(
-  claim: Claim,
-  { classics }: TourOrders,
-): ReturnType<typeof toRunOptions> {
-  const [only, ...others] = listClassics().filter(({ name }) => classics.includes(name));
-  const { concurrency = 24, keys = 5 } = (others.length === 0 && only?.run) || {};
-  return { concurrency, keys, ...toRunOptions(claim) };
 }
 
 function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: number): Claim {

@@ -1,5 +1,6 @@
-import { briefBug, listUnchecked, summarizeDoubt } from '../../report/night/briefing.ts';
+import { briefBug, summarizeDoubt } from '../../report/night/briefing.ts';
 import type { BugRow, ClaimRow, ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
+import { listUnchecked } from '../../report/night/scope.ts';
 import { describeQuiet } from '../../report/night/tally.ts';
 import { type JunitCase, junitXml } from '../../run/findings/junit.ts';
 

@@ -6,7 +6,7 @@ import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { type PlannedRun, planRun } from '../../run/plan/plan.ts';
 import type { Claim } from '../claims/claim.ts';
-import { toRunOptions, withOwnKinds } from '../claims/read-claims.ts';
+import { toRunOptions, withOwnKinds } from '../claims/claim-runs.ts';
 
 /** So many seeds are compared for one run. */
 const MAX_SEEDS = 24;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { repetitions } from '../../../checker/testing/random-cases.ts';
-import { listUnchecked } from '../../report/night/briefing.ts';
+import { listUnchecked } from '../../report/night/scope.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 
 const faults =

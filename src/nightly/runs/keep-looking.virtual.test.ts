@@ -1,8 +1,9 @@
 /** A known bug takes neither the night's time, nor the place of another bug. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { listUnchecked } from '../../report/night/briefing.ts';
+import { listUnchecked } from '../../report/night/scope.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { refuse } from '../../testing/virtual/server.ts';

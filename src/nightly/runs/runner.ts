@@ -14,7 +14,7 @@ import { countDefaultJobs } from '../../run/simulate/jobs.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
 import { makeShortHash, saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
-import { toRunOptions, toTourOptions, withOwnKinds } from '../claims/read-claims.ts';
+import { toRunOptions, toTourOptions, withOwnKinds } from '../claims/claim-runs.ts';
 import type { Job, RunResult, Study } from '../records.ts';
 import type { StoreIdentity } from '../store-identity.ts';
 import { ClusterThreads } from './cluster-threads.ts';

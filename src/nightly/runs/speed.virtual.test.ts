@@ -7,7 +7,7 @@ import type { ReplicaSet } from '../../testing/virtual/replica-set.ts';
 import { refuse } from '../../testing/virtual/server.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { DEFAULT_CLAIM } from '../claims/claim.ts';
-import { fitClaims } from '../claims/read-claims.ts';
+import { fitClaims } from '../claims/claim-runs.ts';
 import { readNightFolders, saveNight } from '../night-folder.ts';
 import { runNight } from '../whole-night.ts';
 

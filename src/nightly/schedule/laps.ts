@@ -19,7 +19,7 @@ import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { ClassicRefusal, guessRoundMs } from '../../run/plan/plan-classic.ts';
 import type { Claim } from '../claims/claim.ts';
-import { toRunOptions } from '../claims/read-claims.ts';
+import { toRunOptions } from '../claims/claim-runs.ts';
 import type { Journal } from '../journal.ts';
 import type { Job, RunResult } from '../records.ts';
 

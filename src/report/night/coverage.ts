@@ -1,12 +1,13 @@
 /** The tab that says how much was tested, and what was not. */
+
 import { type CasesByRule, RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES, SITUATIONS, type SituationCounts } from '../../contract/situations.ts';
 import { capitalize, count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { bullets, details, facts, section, table, yesNo } from '../sections/parts.ts';
-import { describeTested, listUnchecked } from './briefing.ts';
 import { renderMoments } from './grid.ts';
 import type { ClaimRow, NightPage } from './night-page-data.ts';
+import { describeTested, listUnchecked } from './scope.ts';
 import { describeOtherRuns, describeRefutation, listPromises, STATE_WORDS } from './tally.ts';
 
 export function renderCoverage(page: NightPage): Html {

@@ -1,12 +1,13 @@
 /** What changes no verdict, but may need a look, and the errors of the test. */
+
 import { capitalize, countNoun, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import type { Tab } from '../sections/frame.ts';
 import { headline, logExcerpt } from '../sections/headline.ts';
 import { bullets, command, section } from '../sections/parts.ts';
-import { listNotices } from './briefing.ts';
 import { describeInconclusive, describeSeeds } from './inconclusive.ts';
 import type { ErrorRow, InconclusiveRow, NightPage } from './night-page-data.ts';
+import { listNotices } from './scope.ts';
 
 const LOG_ADVICE =
   'If such a line means a bug, list it under logFindings in splitbrain.yaml. Runs that log it will then fail.';

@@ -4,7 +4,7 @@ import type { NodeId } from '../../contract/system.ts';
 import { ClusterSnapshot } from '../../nemesis/cluster-snapshot.ts';
 import { type ElectionRun, forceElection } from '../../nemesis/election.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
-import { WATCH_INTERVAL_MS } from '../watch.ts';
+import { POLL_INTERVAL_MS } from '../polling/node-poller.ts';
 import { type EachNodeOptions, readThrough } from './read-each-node.ts';
 
 /** What is needed to read the own copy of a damaged node. */
@@ -39,7 +39,7 @@ export async function readOwnCopy(victim: NodeId, options: OwnCopyOptions): Prom
     const ledNs = clock.nowNs();
     const { problem } = await readThrough(findDoor(victim), options);
     // The run may end right after these reads, and its records must show who led.
-    await sleepUntil(clock, ledNs + WATCH_INTERVAL_MS * NS_PER_MS, stop);
+    await sleepUntil(clock, ledNs + POLL_INTERVAL_MS * NS_PER_MS, stop);
     const after = await findLeader();
     hasAnswered = problem === null && after?.node === victim && after.term === before.term;
   };

@@ -1,9 +1,9 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Observation } from '../../contract/system.ts';
+import { NodePoller } from '../polling/node-poller.ts';
 import type { RunObservation } from '../records/records.ts';
 import { Stop } from '../stop.ts';
-import { Watch } from '../watch.ts';
 import type { LiveRun } from './live-run.ts';
 import { OutageWatch } from './outage-watch.ts';
 
@@ -26,7 +26,7 @@ export async function whileObserving(
   const { cluster, recorder, schedule, clientPool } = run;
   const record = (seen: RunObservation) => recorder.observe(seen);
   const traits = getTraits(run.config);
-  const watch = new Watch(cluster, schedule.startNs, record, {
+  const poller = new NodePoller(cluster, schedule.startNs, record, {
     ...traits,
     hasTraces: traits.hasVirtualTime || run.config.system.evidence.includes('traces'),
   });
@@ -46,31 +46,31 @@ export async function whileObserving(
     clientPool.context.readBack?.noteNodes(seen);
     run.catchUps.note(seen);
     outages.note(seen);
-    reportProgress(run, watch);
+    reportProgress(run, poller);
   };
   const hasCostlyState = !traits.hasVirtualTime && run.config.system.evidence.includes('state');
   const needsState = () =>
     hasCostlyState &&
     Math.max(run.recovery.overdueMs, run.faultsInForce.size === 0 ? outages.silentMs : 0) >=
       STATE_AFTER_MS;
-  const watching = watch.run(ended, onLook, needsState).catch(failed);
+  const polling = poller.run(ended, onLook, needsState).catch(failed);
   const working = doPhases(run)
     .catch(failed)
     .finally(() => ended.set());
   const listening = clientPool.watchers?.run(ended).catch(failed);
-  const parts = await Promise.allSettled([working, watching, listening]);
+  const parts = await Promise.allSettled([working, polling, listening]);
   if (broken !== null) throw broken;
   for (const part of parts) if (part.status === 'rejected') throw part.reason;
 }
 
-function reportProgress(run: LiveRun, watch: Watch): void {
+function reportProgress(run: LiveRun, poller: NodePoller): void {
   const { evidence, nodeNames } = run.config.system;
   run.orders.onProgress({
     phase: run.phase ?? '',
     elapsedMs: run.nowNs / NS_PER_MS,
     totalMs: run.config.durationMs + run.schedule.delayMs,
     ...run.recorder.counts,
-    leader: evidence.includes('leader') ? watch.leader : undefined,
+    leader: evidence.includes('leader') ? poller.leader : undefined,
     ...(nodeNames !== undefined && { nodeNames }),
     faults: [...run.faultsInForce.values()],
   });

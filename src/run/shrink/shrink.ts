@@ -25,7 +25,7 @@ import {
 } from './reductions.ts';
 
 /** A run that failed, as a scenario that repeats it. */
-export interface FailedRun {
+export interface RunToShrink {
   readonly scenario: WholeScenario;
   readonly verdict: VerdictFile;
 }
@@ -39,7 +39,7 @@ export interface ShrinkRequest {
   readonly stop: StopSignal;
   /** Makes a run, which may end early at `untilMs`. The same plan must always give the same run. */
   readonly simulate: (plan: PlannedRun, stop: StopSignal, untilMs: number) => Promise<VerdictFile>;
-  readonly onProgress?: (best: FailedRun) => void;
+  readonly onProgress?: (best: RunToShrink) => void;
 }
 
 /** What fails in rare moments only may still fail with another seed. */
@@ -51,7 +51,7 @@ const SHORT_RUN_SEEDS = 8;
 const MARGIN_MS = 2000;
 
 /** The simplest failure that was found. */
-export interface Simplest extends FailedRun {
+export interface Simplest extends RunToShrink {
   /**
    * Whether each of its faults is needed: without it, nothing failed with any seed that was tried.
    */
@@ -82,7 +82,7 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
     plainer(system.plainSettings ?? {}),
   ];
   for (const seeds of [1, 1 + OTHER_SEEDS]) {
-    for (let last: FailedRun | null = null; last !== best && !stop.stopped; ) {
+    for (let last: RunToShrink | null = null; last !== best && !stop.stopped; ) {
       last = best;
       best = (await findFirst(cut(best), best, 1)) ?? best;
       for (const reduction of simpler) best = await reduce(best, reduction, seeds);
@@ -98,9 +98,9 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
    */
   async function findFirst(
     proposals: readonly WholeScenario[],
-    like: FailedRun,
+    like: RunToShrink,
     seeds: number,
-  ): Promise<FailedRun | null> {
+  ): Promise<RunToShrink | null> {
     for (const proposal of proposals) {
       const found = await attempts.fail(proposal, seeds, findFailureMs(like.verdict));
       if (found !== null) return found;
@@ -109,10 +109,10 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   }
 
   async function reduce(
-    failure: FailedRun,
+    failure: RunToShrink,
     reduction: Reduction,
     seeds: number,
-  ): Promise<FailedRun> {
+  ): Promise<RunToShrink> {
     const next = await findFirst(reduction(failure.scenario), failure, seeds);
     if (next === null) return failure;
     onProgress(next);
@@ -120,14 +120,14 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   }
 }
 
-function cut(failure: FailedRun): readonly WholeScenario[] {
+function cut(failure: RunToShrink): readonly WholeScenario[] {
   const failedMs = findFailureMs(failure.verdict);
   if (failedMs === null) return [];
   const enoughMs = (failure.verdict.phases[0]?.enoughNs ?? 0) / NS_PER_MS;
   return untilFailure(failure.scenario, failedMs, enoughMs);
 }
 
-async function findShortRun(failure: FailedRun, attempts: Attempts): Promise<FailedRun | null> {
+async function findShortRun(failure: RunToShrink, attempts: Attempts): Promise<RunToShrink | null> {
   const failedMs = findFailureMs(failure.verdict);
   if (failedMs === null) return null;
   for (const lengthMs of LAST_MOMENTS_MS) {
@@ -163,7 +163,7 @@ class Attempts {
     scenario: WholeScenario,
     seeds: number,
     expectedMs: number | null,
-  ): Promise<FailedRun | null> {
+  ): Promise<RunToShrink | null> {
     for (let more = 0; more < seeds; more++) {
       const own = withRun(scenario, { seed: (scenario.run.seed + more) >>> 0 });
       const key = JSON.stringify(own);
@@ -176,7 +176,7 @@ class Attempts {
     return null;
   }
 
-  async #try(scenario: WholeScenario, expectedMs: number | null): Promise<FailedRun | null> {
+  async #try(scenario: WholeScenario, expectedMs: number | null): Promise<RunToShrink | null> {
     try {
       const plan = planReduced(scenario, this.#plan);
       // Only the final reads show that data stay wrong.

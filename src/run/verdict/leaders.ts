@@ -1,8 +1,8 @@
 import type { EvidenceKind } from '../../contract/system.ts';
+import { countTakeovers } from '../polling/leader-tracker.ts';
 import { ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord } from '../records/verdict-parts/faults.ts';
 import type { LeaderRecord, LeadersPart } from '../records/verdict-parts/nodes.ts';
-import { countTakeovers } from '../watch.ts';
 
 export function summarizeLeaders(records: RunRecords, phases: readonly PhaseRecord[]): LeadersPart {
   const { evidence } = records.run.config.system;

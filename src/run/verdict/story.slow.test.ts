@@ -3,10 +3,10 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { flawedStore } from '../../systems/raft-kv/raft-kv.ts';
 import { planRun } from '../plan/plan.ts';
+import { NodePoller } from '../polling/node-poller.ts';
 import type { LeaderRecord } from '../records/results.ts';
 import { simulate } from '../simulate/simulate.ts';
 import { usualRun } from '../testing/usual-run.ts';
-import { Watch } from '../watch.ts';
 import { acknowledgedAlone, leadersBefore, withAnswers } from './story.ts';
 
 const OPTIONS = usualRun({
@@ -145,7 +145,7 @@ test.each([
     },
   };
   const leaders: LeaderRecord[] = [];
-  const watch = new Watch(
+  const watch = new NodePoller(
     cluster as never,
     0,
     (observation) => observation.type === 'leader' && leaders.push(observation),

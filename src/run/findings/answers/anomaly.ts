@@ -1,8 +1,9 @@
 /** Decides what wrong answers are called: on a badge, in the symptom of a bug, and in advice. */
+
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { RepeatedRequest } from '../../../contract/system.ts';
+import { POLL_INTERVAL_MS } from '../../polling/node-poller.ts';
 import type { LeaderRecord } from '../../records/results.ts';
-import { WATCH_INTERVAL_MS } from '../../watch.ts';
 import type { Symptom } from '../symptom.ts';
 import { isMismatch, type KeyProblems, listLaterSightings, type Miss } from './misses.ts';
 
@@ -146,7 +147,7 @@ function isFinalRead({ sighting: { call, isLast } }: Miss, finalNs: number): boo
 function nameStaleReads(misses: readonly Miss[], leaders: readonly LeaderRecord[]): Symptom {
   const isFromOther = ({ sighting: { answer } }: Miss) => {
     // The observer may see a new leader only at its next look.
-    const untilNs = (answer.time ?? 0) + WATCH_INTERVAL_MS * NS_PER_MS;
+    const untilNs = (answer.time ?? 0) + POLL_INTERVAL_MS * NS_PER_MS;
     const leader = leaders.findLast(({ atNs }) => atNs <= untilNs);
     return leader !== undefined && answer.node !== undefined && answer.node !== leader.node;
   };

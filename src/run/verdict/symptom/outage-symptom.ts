@@ -3,8 +3,8 @@ import type { StallActivity } from '../../../contract/trace-check.ts';
 import { findLongestPause } from '../../findings/failure-sites.ts';
 import type { Span } from '../../findings/finding.ts';
 import { nameByWords, type Symptom } from '../../findings/symptom.ts';
+import { leaderChanges } from '../../polling/leader-tracker.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
-import { leaderChanges } from '../../watch.ts';
 import { findCommonestError } from '../service/service.ts';
 
 /** So often something must happen in a stall to count as repeating. */

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Cluster } from '../contract/system.ts';
-import { VirtualTime } from '../runtimes/simulator/virtual-time.ts';
-import { ofType, type RunObservation } from './records/records.ts';
-import { leaderChanges, Watch } from './watch.ts';
+import type { Cluster } from '../../contract/system.ts';
+import { VirtualTime } from '../../runtimes/simulator/virtual-time.ts';
+import { ofType, type RunObservation } from '../records/records.ts';
+import { leaderChanges } from './leader-tracker.ts';
+import { NodePoller } from './node-poller.ts';
 
 const at = (atNs: number, node: number | null, term: number) => ({ atNs, node, term });
 
@@ -27,7 +28,7 @@ it('an old leader is recorded as one until it says otherwise, also across a paus
   const seen: RunObservation[] = [];
   const cluster = { clock: new VirtualTime(), observe } as unknown as Cluster;
   const stop = { stopped: false };
-  await new Watch(cluster, 0, (observation) => seen.push(observation)).run(stop, () => {
+  await new NodePoller(cluster, 0, (observation) => seen.push(observation)).run(stop, () => {
     stop.stopped = ++look === roles.length;
   });
   expect(ofType(seen, 'leadership')).toMatchObject([
@@ -46,11 +47,10 @@ it('a status is recorded once a second, and on both sides of a restart', async (
   const seen: RunObservation[] = [];
   const cluster = { clock: new VirtualTime(), observe } as unknown as Cluster;
   const stop = { stopped: false };
-  await new Watch(cluster, 0, (observation) => seen.push(observation), { hasTraces: false }).run(
-    stop,
-    () => {
-      stop.stopped = ++look === 9;
-    },
-  );
+  await new NodePoller(cluster, 0, (observation) => seen.push(observation), {
+    hasTraces: false,
+  }).run(stop, () => {
+    stop.stopped = ++look === 9;
+  });
   expect(ofType(seen, 'status').map(({ lastIndex }) => lastIndex)).toEqual([0, 4, 6, 0]);
 });
