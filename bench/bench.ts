@@ -14,6 +14,7 @@ import { benchContainers } from './mutants/containers/bench-containers.ts';
 import { benchDocker } from './mutants/docker/bench-docker.ts';
 import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
+import { benchSources } from './mutants/sources/bench-sources.ts';
 import { benchLongNight } from './nights/bench-long-night.ts';
 import { benchNights } from './nights/bench-nights.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
@@ -35,6 +36,7 @@ const OPTIONS = {
   only: { type: 'string' },
   budget: { type: 'string' },
   minutes: { type: 'string' },
+  sources: { type: 'string' },
   json: { type: 'boolean' },
   node: { type: 'boolean' },
   containers: { type: 'boolean' },
@@ -137,6 +139,10 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
         'which bugs of a catalogue a default night finds in the simulator',
       ],
       [
+        '--sources all | NAME,… [--only ID,… | tuned | unseen] [--budget SECONDS]',
+        "which of those bugs each source of faults finds, such as 'random chains' or 'without rivals'",
+      ],
+      [
         '--node [--only ID,…]',
         'which mistakes in small Rafts are found with default options',
         'Go',
@@ -154,6 +160,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     ],
     run: (folder, options) => {
       if (options.containers) return benchContainers(ROOT, options.only, options.fast);
+      if (options.sources) return benchSources(ROOT, options.sources, options);
       if (options.docker) return benchDocker(ROOT, folder, options);
       return options.node ? benchPrograms(ROOT, folder, options.only) : benchMutants(ROOT, options);
     },
