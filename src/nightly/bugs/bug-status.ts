@@ -21,28 +21,28 @@ export interface BugStatus {
   readonly state: BugState | 'other branch';
   readonly proof: FixProof | null;
   readonly evidence: BugEvidence;
-  /** The earlier visits of the line to versions that have it. */
+  /** The earlier visits in this lineage to versions that have the bug. */
   readonly bad: readonly VersionVisit[];
-  /** If no passes can verify its fix: what the nights on changed code have shown since. */
+  /** Set if passing runs cannot verify a fix: the quiet nights on changed code so far. */
   readonly wait: QuietWait | null;
-  /** The quiet nights since it has last shown, also if it has a proof. */
+  /** The number of quiet nights since the bug last occurred, even if it has a proof. */
   readonly quietNights: number;
   /**
-   * The settings that its runs had by default, and that have another default now, such as
-   * `sync=on`.
+   * The settings that the bug's runs left at their default, and whose default has since changed,
+   * such as `sync=on`.
    */
   readonly changedSettings: readonly string[];
 }
 
 /**
- * A version has a bug if it showed there. It is free of it if enough runs have passed there,
- * together with those of its ancestors since the last one that had the bug.
+ * A version has a bug if the bug occurred on it. A version is free of the bug if enough runs have
+ * passed on it and on its ancestors since the last version that had the bug.
  */
 export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus {
   const { current, line } = lineage;
   const badVersions = listBadVersions(bug, lineage);
   const bad = line.filter(({ version }) => badVersions.has(version));
-  // With branches that were merged, there may be several last ones.
+  // After a merge, each branch may have its own last version with the bug.
   const lasts: VersionVisit[] = [];
   for (const visit of bad.toReversed()) {
     if (!lasts.some((last) => lineage.precedes(visit, last))) lasts.push(visit);
@@ -50,7 +50,8 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus
   // Changes that were not committed may have gone into any later commit.
   const follows = (visit: VersionVisit, last: VersionVisit) =>
     lineage.precedes(last, visit) && (getCleanCommit(last) !== null || last.at < visit.at);
-  // Once a branch is squashed and gone, only its nights know that their code lacked its changes.
+  // Once a branch is squashed and deleted, only the records of nights show which versions lacked
+  // that branch's changes.
   const foreign = new Set(
     line.flatMap(({ night }) => (night?.elsewhere?.includes(bug.id) ? night.version : [])),
   );
@@ -111,8 +112,8 @@ export function findKnownAtStart(
   const lineage = new Lineage(ledger, version, store.findAncestry);
   const all = ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
   const listed = [...store.knownBugs.keys()];
-  // A whole run as its scenario may verify the fix of a listed bug, but does not limit what it
-  // excuses.
+  // A listed bug may have only a whole run as its scenario. That scenario can verify a fix, but
+  // does not limit which failures the entry in `knownBugs` matches.
   const isLoose = (bug: Bug) =>
     listTriggers(bug).length === 0 && listed.some((name) => isExcusedBy(bug, name));
   const away = all.filter(
@@ -144,7 +145,7 @@ function listChangedSettings(
     .map(([name, value]) => `${name}=${value}`);
 }
 
-/** Another setting of the checker fixes nothing. */
+/** Includes versions with the same code, because changing a checker setting fixes no bug. */
 function listBadVersions(bug: Bug, { visits, current }: Lineage): ReadonlySet<string> {
   const versions = new Set(bug.showedOn);
   const all = [...visits, current];
@@ -156,8 +157,8 @@ function listBadVersions(bug: Bug, { visits, current }: Lineage): ReadonlySet<st
 }
 
 /**
- * The claims under which a bug was found, also if they were renamed or got other faults. If there
- * is none, the bug breaks nothing that the store promises.
+ * The claims under which a bug was found, even if they have since been renamed or given other
+ * faults. If there are none, the bug breaks nothing that the store promises.
  */
 export function findAffectedClaims(bug: Bug, claims: readonly Claim[]): readonly Claim[] {
   const isRefuting = refutesClaim({ verdict: 'violation', what: bug.what });

@@ -11,8 +11,9 @@ import { addRates, countRunsToRuleOut } from './rate.ts';
 const CERTAINTY = 0.95;
 
 /**
- * The commits between which a bug came, or came back. A night that missed a rare bug proves little,
- * so the range goes back until the versions since have passed enough runs, or to the oldest one.
+ * The range of commits that introduced a bug, or brought it back. A night that missed a rare bug
+ * proves little, so the range extends back until its versions have passed enough runs, or to the
+ * oldest version.
  */
 export function findCommits(
   { bug, bad, evidence }: BugStatus,
@@ -25,13 +26,13 @@ export function findCommits(
     !evidence.badVersions.includes(night.version);
   const returnedAt = bad.find(({ night }) => night && night.name === bug.returnedIn)?.at ?? 0;
   const goneAt = Math.max(lineage.line.findLast(isGone)?.at ?? -1, returnedAt - 1);
-  // A night before the first sighting has not listed the bug either.
+  // Nights before the bug was first seen did not list it as pending either.
   const [first] = bad.filter((visit) => visit.at > goneAt && lineage.nameCommit(visit) !== null);
   if (first === undefined) return { firstBad: null, lastGood: null };
   const usual = evidence.reproducers.filter(({ source }) => source === 'claim');
   const rate = addRates(usual.map((reproducer) => count(evidence, reproducer, [first.version])));
   const needed = countRunsToRuleOut(rate, CERTAINTY);
-  // Nights that did not know the bug have counted each kind of fault by itself.
+  // Nights that did not know the bug counted each kind of fault separately.
   const needs = [[], ...(bug.faults ?? []).map((kind) => [kind])];
   const counted = new Set<string>();
   let lastGood: CommitRange['lastGood'] = null;
@@ -48,7 +49,7 @@ export function findCommits(
     if (commit === null || counted.has(visit.version)) continue;
     if (runs >= needed || evidence.badVersions.includes(visit.version)) break;
     if (wasBlind(ledger, visit.version, evidence)) break;
-    // The store has not changed since then, so no commit between them has brought the bug.
+    // The store is the same on both visits, so no commit between them introduced the bug.
     if (isSameStore(visit, first)) break;
     counted.add(visit.version);
     const countPasses = (all: BugEvidence) =>
@@ -78,7 +79,7 @@ function wasBlind({ evidence }: Ledger, version: string, { uses = {} }: Prerequi
   return all.some(Boolean) && listLacking(joinCoverage(...all), uses).length > 0;
 }
 
-/** The first night that has called a bug fixed since it last showed. Undefined if none has yet. */
+/** The first night that reported a bug as fixed since it last occurred; undefined if none has. */
 export function findFix({ bug, bad }: BugStatus, { line }: Lineage): VersionVisit | undefined {
   const lastAt = bad.at(-1)?.at ?? Infinity;
   return line.find(({ at, night }) => at > lastAt && night?.pending?.includes(bug.id) === false);

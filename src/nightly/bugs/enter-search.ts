@@ -25,13 +25,13 @@ export interface ShrunkExample {
   readonly bug: string;
   readonly line: FailureLine;
   readonly claim: Claim;
-  /** That of the run. */
+  /** The folder of the run. */
   readonly folder: string;
 }
 
 /**
- * How that bug has shown in that run, which may have shown others too, and how to tell it from the
- * other known bugs.
+ * Tells a search which finding of the run belongs to the bug, because the run may have shown other
+ * bugs too, and how to distinguish the bug from other known bugs.
  */
 export function aimSearch(
   { bug, line }: ShrunkExample,
@@ -41,7 +41,7 @@ export function aimSearch(
     failure: listSymptoms(line).find((found) => findBug(bugs, line, found)?.name === bug),
     isOtherBug: (result, found) => {
       const other = findBug(bugs, result, found);
-      // An answer that is only "not linearizable" ends no search, unless it is a known bug's.
+      // A finding that is only "not linearizable" counts as another bug only if that bug is listed.
       return (
         other !== undefined && other.name !== bug && (other.isListed === true || !isVague(found))
       );
@@ -50,8 +50,8 @@ export function aimSearch(
 }
 
 /**
- * Gives a bug the scenario that a search has found. The runs of that scenario measure its rate, and
- * other violations of the search count like any that the night finds.
+ * Adds the scenario that a search found to its bug. The runs of that scenario measure the bug's
+ * rate, and other violations from the search count like any that the night finds.
  */
 export function enterSearch(
   journal: Journal,
@@ -93,10 +93,10 @@ export function enterSearch(
 }
 
 /**
- * What a search has found after the last night, as `repeat` would record it. Its runs count for the
- * version that it has tested.
+ * Converts the result of a search after the last night into lines like those of `repeat`. The
+ * search's runs count for the version that it tested.
  *
- * @returns no line if it has found no scenario
+ * @returns no lines if the search found no scenario
  */
 export function recordSearch(
   example: ShrunkExample,
@@ -127,8 +127,8 @@ export function recordSearch(
 }
 
 /**
- * A listed bug without a scenario is excused by its symptom. But what comes back after a quiet
- * night, and shrinks, is new.
+ * A listed bug without a scenario is matched by its symptom alone. But a failure that returns after
+ * a quiet night, and can be shrunk, counts as a new bug.
  */
 function findReplacedEntry(name: string, { ledger, stored }: Journal): string | undefined {
   const bug = findNamedBug(ledger.bugs, name);
@@ -140,8 +140,8 @@ function isBack(bug: Bug | undefined): boolean {
 }
 
 /**
- * Outside the simulator, it has a trigger, and a pass needs half of the rounds that its quickest
- * failure took.
+ * Outside the simulator, the shrunk scenario has a trigger, and a run only passes if it plays at
+ * least half as many rounds as the quickest failure took.
  */
 function readShortScenario(
   { folder, line }: ShrunkExample,
@@ -159,7 +159,7 @@ function readShortScenario(
   return { ...short, trigger: trigger ?? [], minRounds };
 }
 
-/** @param from the folder from which its path starts */
+/** @param from the folder that the returned path is relative to */
 function describeSimplest(simplest: ShrunkOutcome, from: string): NonNullable<Study['simplest']> {
   return {
     run: relative(from, simplest.folder).split(sep).join('/'),
@@ -169,7 +169,7 @@ function describeSimplest(simplest: ShrunkOutcome, from: string): NonNullable<St
   };
 }
 
-/** The kinds of fault in a confirmed chain that a failed run has recorded. */
+/** The kinds of fault in a confirmed chain that the failed run also recorded. */
 function listTrigger(
   scenario: Scenario,
   { facts }: Pick<RunResult, 'facts'>,
@@ -183,8 +183,8 @@ function listTrigger(
 }
 
 /**
- * The runs of a search differ in length. A short pass that counts as a whole one only lowers the
- * rate.
+ * Gives the runs of a search, which differ in length, one common length. Counting a short passing
+ * run as a whole one can only lower the failure rate.
  */
 function setLength(result: RunResult, ofMs: number): RunResult {
   const { facts } = result;

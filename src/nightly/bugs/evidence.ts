@@ -1,4 +1,4 @@
-/** Adds up the runs that speak about one bug. */
+/** Adds up the runs that are evidence about one bug. */
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Bug, FailedRun, Ledger, Reproducer, Sample } from '../records.ts';
 import {
@@ -19,7 +19,7 @@ export interface BugRuns extends Prerequisites, Pick<Bug, 'minDurationMs' | 'str
   readonly samples: readonly Sample[];
 }
 
-/** The same, with the versions that speak about the one under test. */
+/** The runs of a bug, with the versions that are relevant to the version under test. */
 export interface BugEvidence extends BugRuns, Pick<Bug, 'fixedOn'> {
   /** The versions of the store that have the bug, oldest first. */
   readonly badVersions: readonly string[];
@@ -27,23 +27,23 @@ export interface BugEvidence extends BugRuns, Pick<Bug, 'fixedOn'> {
   readonly laterVersions: readonly string[];
   /** The version under test. */
   readonly version: string;
-  /** Whether that is another build of a commit that has the bug, which fixes nothing. */
+  /** Whether the version under test is only another build of a commit that has the bug. */
   readonly isAtBadCommit?: boolean;
   /**
-   * Whether it may be two mistakes, because no scenario has shown one of its symptoms, or explains
-   * one of its failures.
+   * Whether the bug may really be two bugs, because one of its symptoms has not occurred in any
+   * scenario, or no scenario explains one of its failures.
    */
   readonly isMixed?: boolean;
-  /** Its failures that none of the scenarios of its proof can explain. Default: none */
+  /** The failures that no scenario in the bug's proof can explain. Default: none */
   readonly unexplained?: readonly FailedRun[];
-  /** Whether Git's bisection asks, which never looks at a good commit again. */
+  /** Whether the result is for `git bisect`, which never tests a good commit again. */
   readonly isBisecting?: boolean;
 }
 
 /**
  * The runs of a bug, with one reproducer for each of its claims.
  *
- * @param minMs the least length of further random runs
+ * @param minMs the minimum length of further random runs
  */
 export function gatherRuns(
   bug: Bug,
@@ -81,14 +81,14 @@ export function gatherRuns(
   };
 }
 
-/** The kinds of fault that a run must not leave out if it is to speak about a bug. */
+/** The kinds of fault that a run must not leave out in order to count for a bug. */
 export function listNeededKinds({ faults = [], reproducers }: Bug): readonly FaultKind[] {
   return [...faults, ...reproducers.flatMap(({ trigger = [] }) => trigger)];
 }
 
 /**
- * The random runs of a claim differ in length. Further ones have the claim's usual length, or
- * `minMs`.
+ * Merges the reproducers of a claim, whose random runs differ in length. Further runs have the
+ * claim's usual length, but at least `minMs`.
  */
 function joinLengths({ reproducers }: Bug, minMs: number): readonly Reproducer[] {
   const joined = new Map<string, Reproducer>();
@@ -134,13 +134,13 @@ export function count(
 
 /** The passes that could have shown a bug. */
 interface Exposure extends Pick<SampleCounts, 'runs' | 'timeMs'> {
-  /** The kinds of fault that limit them. */
+  /** The kinds of fault that had the fewest passes, and so limit the count. */
   readonly lacking: Need;
   /** How many other passes were too short. */
   readonly short: number;
 }
 
-/** Counts a reproducer's passes on these versions, for the need that has had least. */
+/** Counts a reproducer's passes on these versions, for the need with the fewest passes. */
 export function countExposure(
   bug: BugRuns,
   reproducer: Reproducer,
@@ -168,8 +168,8 @@ export function countExposure(
 }
 
 /**
- * Random runs must also have the few faults after which a bug has shown without those of its
- * scenarios. Of many, most were chance.
+ * Random runs must also have the faults that preceded the bug when its scenarios' faults were
+ * absent. This applies only to a few such faults, because most of a long list are coincidence.
  */
 function listNeedsOf(reproducer: Reproducer, bug: BugRuns): readonly Need[] {
   const { strayFaults = [] } = bug;
@@ -177,11 +177,11 @@ function listNeedsOf(reproducer: Reproducer, bug: BugRuns): readonly Need[] {
   return [...listNeeds(bug), ...(isTelling ? strayFaults.map((kind) => [kind]) : [])];
 }
 
-/** The runs on versions after a bug that count for nothing. */
+/** The runs on later versions that do not count towards a fix. */
 export interface Uncounted {
-  /** All of them, also those with another violation. */
+  /** The number of all such runs, including those with another violation. */
   readonly unclear: number;
-  /** Of those, the valid ones that were too short, or lacked these faults. */
+  /** The valid runs among them that were too short, or lacked these faults. */
   readonly unexposed: { readonly short: number; readonly runs: number; readonly faults: Need };
   /** The other features that valid runs on this version lacked. */
   readonly lacked: readonly string[];

@@ -28,7 +28,7 @@ import type {
 } from '../records.ts';
 import { findClaimId } from './reproducers.ts';
 
-/** Few bugs need more kinds of fault together, and few runs have more by chance. */
+/** Few bugs need more kinds of fault than this in one run, and few runs have more by chance. */
 export const MAX_TOGETHER = 3;
 const AND = '+';
 const LENGTH_STEP_MS = 10_000;
@@ -47,8 +47,8 @@ export interface Prerequisites {
 }
 
 /**
- * A few kinds count only together. Of many, most were there by chance, and hardly any run has them
- * all again. Then each kind needs enough passes of its own.
+ * A bug with few kinds of fault needs them all in one run. With many kinds, most are coincidence
+ * and hardly any run has them all again, so each kind needs enough passes of its own.
  */
 export function listNeeds({ faults = [] }: Prerequisites): readonly Need[] {
   return faults.length <= MAX_TOGETHER ? [faults.toSorted()] : faults.map((kind) => [kind]);
@@ -90,7 +90,9 @@ export function listUses(coverage: Coverage): Needs {
   };
 }
 
-/** What one failure did without is not needed. */
+/**
+ * Removes the prerequisites that a failure lacked, because the bug evidently does not need them.
+ */
 export function narrowPrerequisites(
   known: Prerequisites,
   { faults, uses }: Pick<FailureFacts, 'faults' | 'uses'>,
@@ -169,13 +171,13 @@ function nameUse(feature: string, uses: Needs): string {
   return uses[feature] === 1 ? feature : `${feature}: ${uses[feature]}`;
 }
 
-/** Runs as one bug sees them, without its failures. */
+/** Converts a count into a sample for one bug, without that bug's failures. */
 export function toSample(count: RunCount, version: string, { uses = {} }: Prerequisites): Sample {
   const { without = {}, ...counts } = count;
   const lacked = Object.keys(uses)
     .map((feature) => nameUse(feature, uses))
     .filter((feature) => feature in without);
-  // A pass that lacked two features is taken off twice, which only asks for more passes.
+  // A pass that lacked two features is subtracted twice, which errs towards requiring more passes.
   const passed = lacked.reduce((left, feature) => left - (without[feature] ?? 0), counts.passed);
   return {
     ...counts,
@@ -186,7 +188,7 @@ export function toSample(count: RunCount, version: string, { uses = {} }: Prereq
   };
 }
 
-/** The passes that had these faults. Those whose faults were not recorded all count. */
+/** Counts the passes that had these faults, including all whose faults were not recorded. */
 export function countPassesWith({ passed, withFaults = {} }: Sample, need: Need): number {
   const counts = Object.entries(withFaults).flatMap(([key, runs]) =>
     need.every((kind) => key.split(AND).includes(kind)) ? runs : [],

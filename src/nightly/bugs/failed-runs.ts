@@ -1,12 +1,14 @@
 /**
- * Remembers which faults came before the failures of a bug. A scenario speaks only for the failures
- * that its faults can explain, so any other failure may be a second mistake.
+ * Remembers which faults preceded the failures of a bug. A scenario only covers the failures that
+ * its faults can explain, so any other failure may be a second bug.
  */
 import type { Bug, FailedRun, OpenBug, Reproducer } from '../records.ts';
 
 const MAX_FAILED_RUNS = 30;
 
-/** Whether a run had one of a scenario's kinds of fault. One without faults explains any run. */
+/**
+ * Whether a run had one of a scenario's kinds of fault. A scenario without faults explains any run.
+ */
 export function explains({ id, trigger, faults }: Reproducer, run: FailedRun): boolean {
   const kinds = trigger ?? faults ?? [];
   return (
@@ -31,8 +33,8 @@ export function addFailedRun(bug: OpenBug, run: FailedRun): void {
 }
 
 /**
- * Whether each scenario that explains one run also explains the other, which offers nothing better
- * to a search.
+ * Whether `run` makes `other` redundant: every scenario that explains `run` also explains `other`,
+ * and `other` is no better as the start of a search.
  */
 export function standsIn(run: FailedRun, other: FailedRun): boolean {
   const findKept = ({ example }: FailedRun) => (example?.run ? example.night : '');

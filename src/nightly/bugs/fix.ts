@@ -18,15 +18,15 @@ import { isScenario } from './reproducers.ts';
 /** A fix is verified when the old bug would have shown with this probability. */
 const CERTAINTY = 0.99;
 /**
- * With this probability, random runs agree with a scenario, and passes show that a scenario is
- * outdated.
+ * The confidence with which random runs must confirm a scenario's result, and with which passing
+ * runs show that a scenario is outdated.
  */
 const LIKELY = 0.95;
 const MIN_RANDOM_RUNS = 2;
-/** A reproducer is useless on a version if so many runs neither passed nor showed the bug. */
+/** A reproducer is useless on a version after this many runs, if none passed or showed the bug. */
 const MAX_UNCLEAR = 10;
 
-/** Runs in the simulator are cheap, so it asks for more of them. */
+/** Runs in the simulator are cheap, so more of them are required. */
 const LIMITS = {
   simulated: { minPasses: 44, maxPasses: 1000, maxRandomRuns: 200, failures: 10, patience: 500 },
   real: { minPasses: 5, maxPasses: 20, maxRandomRuns: 10, failures: 5, patience: 10 },
@@ -35,7 +35,9 @@ const LIMITS = {
 /** `not reproduced`: the store has changed, but too few runs have passed since. */
 export type BugState = 'open' | 'not reproduced' | 'fixed';
 
-/** So many runs of a reproducer must pass after the store has changed, and so many have. */
+/**
+ * How many runs of a reproducer must pass after the store has changed, and how many have passed.
+ */
 interface Part {
   readonly reproducer: Reproducer;
   /** On the versions that have the bug. */
@@ -45,8 +47,8 @@ interface Part {
 }
 
 /**
- * What verifies a fix. Its own `needed` and `passed` are sums, and its reproducer is that of the
- * first part.
+ * The runs that verify a fix. `needed` and `passed` are sums over all parts, and `reproducer` is
+ * that of the first part.
  */
 export interface FixProof extends Part, Uncounted {
   /** The scenarios, newest first, and then the random runs. */
@@ -55,7 +57,7 @@ export interface FixProof extends Part, Uncounted {
   readonly leftMs?: number | undefined;
 }
 
-/** The state of a bug, and its proof. That is null if no further passes can verify a fix. */
+/** The state of a bug, and its proof. The proof is null if no further passes can verify a fix. */
 export function judgeBug(evidence: BugEvidence): {
   readonly state: BugState;
   readonly proof: FixProof | null;
@@ -75,7 +77,7 @@ export function judgeBug(evidence: BugEvidence): {
   return { state: hasPassed && !isAtBadCommit ? 'fixed' : 'not reproduced', proof };
 }
 
-/** The failures for which none of the scenarios that must pass can speak. */
+/** The failures that none of the scenarios required for the proof can explain. */
 export function listUnexplained(
   { failedRuns = [] }: Bug,
   evidence: BugEvidence,
@@ -86,8 +88,8 @@ export function listUnexplained(
 }
 
 /**
- * The reproducer whose pass a proof lacks; null if there is none, or if another failure stops all
- * its runs.
+ * The next reproducer that a proof needs a passing run of; null if there is none, or if another
+ * failure stops all runs of such a reproducer.
  */
 export function findMissingRun(evidence: BugEvidence, proof: FixProof): Reproducer | null {
   const missing = proof.parts.filter(({ passed, needed }) => passed < needed);
@@ -110,8 +112,8 @@ export function orderToMeasure(evidence: BugEvidence): readonly Reproducer[] {
 }
 
 /**
- * The first of these reproducers that has had too few runs for a rate. Null once one with a good
- * rate comes before it.
+ * The first of these reproducers that has had too few runs to estimate a rate. Null if a reliable
+ * scenario comes before it.
  *
  * @param enoughPasses a scenario that needs no more passes than this has had enough runs
  */
@@ -137,8 +139,8 @@ export function isUseless(evidence: BugEvidence, reproducer: Reproducer): boolea
 }
 
 /**
- * One bug of the bundled store can have reproducers in both of its runtimes. Then those of the
- * simulator count.
+ * A bug of the bundled store can have reproducers in both runtimes. In that case, only the
+ * simulator's reproducers count.
  */
 function selectReproducers({ reproducers }: BugEvidence): readonly Reproducer[] {
   const simulated = reproducers.filter((reproducer) => getTraits(reproducer).isRepeatable);
@@ -146,8 +148,8 @@ function selectReproducers({ reproducers }: BugEvidence): readonly Reproducer[] 
 }
 
 /**
- * Each scenario must pass, and some random runs. Where runs are cheap or a mistake is dear,
- * anything with a rate will do.
+ * Each scenario must pass, and so must some random runs. Where runs are cheap (the simulator) or a
+ * wrong verdict is costly (a bisection), any reproducer with a failure rate can serve instead.
  */
 function listParts(evidence: BugEvidence): readonly Part[] {
   const scenarios = listScenarioParts(evidence);
@@ -174,9 +176,9 @@ function listScenarioParts(evidence: BugEvidence): readonly Part[] {
 }
 
 /**
- * A change of timing can spoil a scenario while the bug stays, so random runs must pass too: those
- * of the claim that has shown it most often. A bug that may be two mistakes needs those of each
- * claim.
+ * A change of timing can make a scenario pass while the bug remains, so random runs must pass too.
+ * They come from the claim that has shown the bug most often, or from every claim if the bug may
+ * really be two bugs.
  */
 function listRandomParts(evidence: BugEvidence): readonly Part[] {
   const parts = listClaims(evidence).map((claim) => {
@@ -211,7 +213,7 @@ function makePart(
   };
 }
 
-/** The one formula: so many passes of a reproducer verify a fix. */
+/** The number of passing runs of a reproducer that verify a fix. */
 function countPasses(evidence: BugEvidence, reproducer: Reproducer): number {
   const versions = listRatedVersions(evidence, reproducer);
   const { failed, runs } = count(evidence, reproducer, versions);
@@ -233,7 +235,7 @@ function scale(evidence: BugEvidence, reproducer: Reproducer, passes: number): n
   return Math.ceil(passes * Math.max(1, timeMs / runs / reproducer.durationMs));
 }
 
-/** The versions whose runs give a rate. That of a scenario ends with its last failure. */
+/** The versions whose runs determine a rate. For a scenario, they end at its last failure. */
 function listRatedVersions(evidence: BugEvidence, reproducer: Reproducer): readonly string[] {
   const { badVersions } = evidence;
   if (!isScenario(reproducer)) return badVersions;
@@ -241,7 +243,7 @@ function listRatedVersions(evidence: BugEvidence, reproducer: Reproducer): reado
   return badVersions.slice(0, badVersions.findLastIndex(hasFailed) + 1);
 }
 
-/** Whether a scenario passes, although the bug shows. */
+/** Whether a scenario keeps passing on versions that still have the bug. */
 function isOutdated(evidence: BugEvidence, { reproducer, rate }: Part): boolean {
   const since = evidence.badVersions.slice(listRatedVersions(evidence, reproducer).length);
   return count(evidence, reproducer, since).passed >= countRunsToRuleOut(rate, LIKELY);

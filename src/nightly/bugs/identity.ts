@@ -22,15 +22,15 @@ import { simplifySymptom } from '../../run/migration/migrate-verdict.ts';
 import { type Bug, type FailureLine, isSameStore, type RunResult } from '../records.ts';
 import { isCalled, nameSymptom, omitNumber } from './names.ts';
 
-/** What tells the bugs of a failed run. */
+/** The fields of a failed run that identify its bugs. */
 export type FailureTraits = Pick<FailureLine, 'what' | 'facts'> &
   Partial<Pick<FailureLine, 'claim' | 'scenario'>>;
 
-/** What else decides about a symptom that no bug has yet. */
+/** The context that decides which bug gets a symptom that no bug has yet. */
 export interface Surroundings<B extends Bug> {
   /** The bugs that earlier findings of the same run belong to. */
   readonly beside?: readonly B[];
-  /** The one on which it has shown. */
+  /** The version on which the symptom occurred. */
   readonly version?: Bug['firstOn'];
 }
 
@@ -40,7 +40,7 @@ export function listSymptoms({ what, facts }: FailureTraits): readonly FoundSymp
   return omitEchoes(facts.symptoms ?? [simplifySymptom(facts.symptom, what)]);
 }
 
-/** The same symptom with its details. A run records those of one finding only. */
+/** The symptom of `found` with its details. A run records details for only one finding. */
 export function findDetailed(failure: FailureTraits, found: FoundSymptom): Symptom | undefined {
   const { symptom } = failure.facts ?? {};
   const first = listSymptoms(failure).find(({ kind }) => kind === symptom?.kind);
@@ -48,8 +48,8 @@ export function findDetailed(failure: FailureTraits, found: FoundSymptom): Sympt
 }
 
 /**
- * A run as the violation that each of its allowed exits would have been. Such an exit counts for a
- * known bug.
+ * Converts each allowed exit of a run into the violation that it would otherwise have been. Such an
+ * exit still counts for a known bug.
  */
 export function unmaskAllowedExits(result: RunResult): readonly RunResult[] {
   return (result.allowedExits ?? []).flatMap((facts) =>
@@ -63,9 +63,9 @@ export function unmaskAllowedExits(result: RunResult): readonly RunResult[] {
 }
 
 /**
- * The bug of a finding; undefined for a new one. A bug that has its symptom comes first, and then
- * one of its family. A fixed bug returns only with its own symptom, but no listed relative hides
- * that.
+ * The bug that a finding belongs to; undefined for a new bug. A bug with the same symptom is
+ * preferred to a bug of the same family. A fixed bug returns only with its own symptom, and then
+ * takes precedence over a listed bug of the same family.
  */
 export function findBug<B extends Bug>(
   all: readonly B[],
@@ -99,7 +99,7 @@ export function identifyFindings(
   return shown;
 }
 
-/** Whether a night would file a finding under the unlisted bug that an earlier one has opened. */
+/** Whether a night would file `found` under the unlisted bug that was opened for `first`. */
 export function wouldShareBug(first: FoundSymptom, found: FoundSymptom): boolean {
   const areRules = first.group === 'rule' && found.group === 'rule';
   return (
@@ -110,7 +110,7 @@ export function wouldShareBug(first: FoundSymptom, found: FoundSymptom): boolean
   );
 }
 
-/** The kinds of fault of each of its shrunk scenarios. */
+/** The kinds of fault in each of a bug's shrunk scenarios. */
 export function listTriggers({ reproducers }: Bug): readonly (readonly FaultKind[])[] {
   return reproducers.flatMap(({ trigger }) => (trigger ? [trigger] : []));
 }
@@ -128,8 +128,8 @@ function isOwnScenario({ reproducers }: Bug, { scenario }: FailureTraits): boole
 }
 
 /**
- * Whether its entry in `knownBugs` holds only after its faults. The symptom of an exit names its
- * cause, and needs none.
+ * Whether a bug's entry in `knownBugs` matches only failures that follow its trigger. An exit needs
+ * no trigger, because its symptom names the cause.
  */
 function isBoundToTrigger(bug: Bug): boolean {
   const namesCause = bug.group !== 'answer' && bug.symptoms[0]?.detail !== undefined;
@@ -137,8 +137,8 @@ function isBoundToTrigger(bug: Bug): boolean {
 }
 
 /**
- * The bugs that a run may have shown, the likeliest first. A listed bug without a fitting scenario
- * comes last, so that it hides no other.
+ * The bugs that a run may have shown, the likeliest first. A listed bug without a matching scenario
+ * comes last, so that it cannot hide another bug.
  */
 function rankBugs<B extends Bug>(bugs: readonly B[], failure: FailureTraits): readonly B[] {
   const rank = (bug: Bug) =>
@@ -166,9 +166,9 @@ function findBySymptom<B extends Bug>(
 }
 
 /**
- * A bug that fails the night takes all symptoms of its family. A listed one takes only those that
- * begin on its first version, or wrong answers that follow its faults. Broken rules are one family,
- * with the wrong answers that come beside them.
+ * An unlisted bug matches all symptoms of its family. A listed bug matches only symptoms that
+ * appear on its first version, or wrong answers that follow its trigger. Broken rules form one
+ * family, together with the wrong answers in the same run.
  */
 function findByFamily<B extends Bug>(
   bugs: readonly B[],
@@ -187,7 +187,7 @@ function findByFamily<B extends Bug>(
   return beside.find((bug) => open.includes(bug)) ?? open.find((bug) => bug.group === found.group);
 }
 
-/** Whether a node has ended in the same way, once soon after a start and once later. */
+/** Whether two exits have the same detail, regardless of whether they came soon after a start. */
 function hasSameLastWords({ symptoms }: Pick<Bug, 'symptoms'>, found: FoundSymptom): boolean {
   const isExit = ({ kind, detail }: Symptom) =>
     detail !== undefined && (kind === FAILED_RESTART || kind === UNEXPECTED_EXIT);
@@ -195,10 +195,11 @@ function hasSameLastWords({ symptoms }: Pick<Bug, 'symptoms'>, found: FoundSympt
 }
 
 /**
- * A bug of wrong answers covers only its own family. An answer that is only "not linearizable" may
- * be of any family, but a listed bug takes it only if it has had that symptom, or is about missing
- * writes. Data that stay wrong join a listed brief answer only if they follow its faults, and then
- * need their own entry. Its own symptom counts as brief, because it may also hit a final read.
+ * A wrong-answer bug covers only its own family. A finding that is only "not linearizable" may be
+ * of any family, but a listed bug covers it only if the bug has had that symptom, or is about
+ * missing writes. Lasting damage joins a listed bug of transient wrong answers only if it follows
+ * the bug's trigger, and then needs its own entry in `knownBugs`. The bug's own symptom counts as
+ * transient, because it may also affect a final read.
  */
 function mayCover(bug: Bug, found: FoundSymptom): boolean {
   if (bug.group !== 'answer' || found.group !== 'answer') return true;
@@ -209,9 +210,7 @@ function mayCover(bug: Bug, found: FoundSymptom): boolean {
   return isSameFamily(sign, found) || (isVague(found) && bug.symptoms.some(isVague));
 }
 
-/**
- * A bug as the rule for the same failure sees it: by its first symptom that says what went wrong.
- */
+/** Represents a bug by its first specific symptom, for comparison with other failures. */
 function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
   return {
     ...(symptoms.find((symptom) => !isVague(symptom)) ?? symptoms[0] ?? { kind: toOwnKind(what) }),
@@ -221,8 +220,8 @@ function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
 }
 
 /**
- * The listed bug that a finding would have joined, if that bug's faults had come before it, or if
- * it had not been gone.
+ * The listed bug that a finding would have joined if the bug's trigger had preceded the finding, or
+ * if the bug were not already fixed or replaced.
  */
 export function findLookalike(bugs: readonly Bug[], found: FoundSymptom): Bug | undefined {
   const isAlike = (bug: Bug) =>
@@ -233,7 +232,8 @@ export function findLookalike(bugs: readonly Bug[], found: FoundSymptom): Bug | 
 }
 
 /**
- * Whether this name in `knownBugs` excuses a bug. That of a brief answer excuses no lasting damage.
+ * Whether this name in `knownBugs` excuses a bug. The name of a transient wrong answer does not
+ * excuse lasting damage.
  */
 export function isExcusedBy(bug: Bug, name: string): boolean {
   const { lastingNames, answerNames = [] } = bug;

@@ -1,4 +1,4 @@
-/** Keeps the bugs that a night has seen from taking its time, its runs and its disk. */
+/** Keeps the bugs that a night has already seen from using up its time, runs and disk space. */
 import { basename } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
@@ -15,16 +15,16 @@ import { isStray, standsIn } from './failed-runs.ts';
 import { identifyFindings, listTriggers } from './identity.ts';
 import { wantsStray } from './next-run.ts';
 
-/** One of so many runs still has all faults, because another bug may need the same ones. */
+/** One in this many runs still has all faults, because another bug may need the avoided ones. */
 const RUNS_PER_FULL_RUN = 3;
-/** A night keeps so many folders of each bug. */
+/** The number of run folders that a night keeps for each bug. */
 const MAX_FOLDERS = 3;
 
 type Tonight = Pick<Journal, 'folder' | 'stored' | 'ledger'>;
 
 /**
- * The kinds of fault that the next run of a claim leaves out: for each bug that has shown tonight,
- * one of each of its triggers. They take turns.
+ * The kinds of fault that the next run of a claim leaves out: one kind from each trigger of each
+ * bug that has occurred tonight. The kinds of a trigger take turns.
  */
 export function chooseAvoided(
   bugs: readonly BugStatus[],
@@ -32,7 +32,7 @@ export function chooseAvoided(
   { current: { night }, ledger }: Pick<NightFacts, 'current' | 'ledger'>,
 ): readonly FaultKind[] {
   const begun = night.running.filter((job) => job.claim === claim.name).length;
-  // A night may have only two or three runs, so each begins at another turn.
+  // A night may have only two or three runs, so each night starts at a different turn.
   const turn = night.number + runsIn(tallyIn(night.tallies, claim) ?? emptyTally(claim)) + begun;
   if (turn % RUNS_PER_FULL_RUN === 0) return [];
   const avoiding = turn - Math.floor(turn / RUNS_PER_FULL_RUN);
@@ -47,8 +47,9 @@ export function chooseAvoided(
 }
 
 /**
- * The exits that need not end a run, because tonight has a report of each. A run that looks for
- * such an exit still ends at it. So does a run without its trigger, until a search has a folder.
+ * The exits that need not end a run, because tonight already has a report of each. A run that looks
+ * for such an exit still ends at it. So does a run that avoids the exit's trigger, until one such
+ * run has been kept for shrinking.
  */
 export function listKnownExits(
   bugs: readonly BugStatus[],
@@ -73,8 +74,8 @@ export function listKnownExits(
 }
 
 /**
- * Whether a failed run has only shown bugs of which tonight has enough folders. One bug may have
- * several symptoms, and each needs a folder.
+ * Whether a failed run showed only bugs for which tonight has already kept enough folders. A bug
+ * may have several symptoms, and each symptom needs a folder.
  */
 export function isSurplus(
   { job, claim, result }: EndedRun,

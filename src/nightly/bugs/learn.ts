@@ -1,4 +1,4 @@
-/** What a failure, a search or a call of `repeat` teaches one bug. */
+/** Updates one bug from a failure, a search or a call of `repeat`. */
 import { posix } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import { isLastingLoss, isVague } from '../../run/findings/same-failure.ts';
@@ -37,7 +37,7 @@ const MAX_CELLS = 3;
 export const MAX_SCENARIOS = 3;
 /** An exception may have a new message in each run. */
 const MAX_ALIASES = 50;
-/** A run needs time to recover, so it must be so much longer than the time until a failure. */
+/** A run needs time to recover, so it must be this many times as long as the time to a failure. */
 const LENGTH_MARGIN = 1.5;
 
 /** One finding of a failed run. */
@@ -47,7 +47,7 @@ export interface Sighting {
   readonly night: Pick<NightRecord, 'version' | 'startedAt'> & Partial<NightRecord>;
 }
 
-/** A bug that has not learned from its first sighting yet. */
+/** Creates a bug from its first sighting, without counting that sighting yet. */
 export function makeBug(id: number, name: string, { line, found, night }: Sighting): OpenBug {
   const { version, code, startedAt } = night;
   return {
@@ -68,7 +68,9 @@ export function makeBug(id: number, name: string, { line, found, night }: Sighti
   };
 }
 
-/** A bug that returns may be another mistake, so it forgets what has led to it before. */
+/**
+ * A bug that returns may have a different cause, so its scenarios and prerequisites are cleared.
+ */
 export function reopen(bug: OpenBug, folder: string, { startedAt }: NightRecord): void {
   bug.reproducers = bug.reproducers.filter((reproducer) => !isScenario(reproducer));
   for (const field of [
@@ -95,7 +97,7 @@ export function learnSymptom(bug: OpenBug, sighting: Sighting, bugs: readonly Bu
   const { line, found } = sighting;
   const { kind, detail, formerly } = found;
   const others = bugs.filter((other) => other !== bug);
-  // Exits with other causes may end in the same words. From now on, they are other bugs.
+  // Exits with other causes may end with the same message. From now on, they count as other bugs.
   if (formerly) bug.symptoms = bug.symptoms.filter((own) => !isSameSymptom(own, formerly));
   if (!bug.symptoms.some((own) => isSameSymptom(own, found)))
     bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
@@ -117,9 +119,9 @@ export function learnSymptom(bug: OpenBug, sighting: Sighting, bugs: readonly Bu
 }
 
 /**
- * A wrong answer may turn out worse, or clearer, than the one that has named its bug. In its first
- * night, the bug takes the better name. Later, its name stays, but excuses no lasting damage. Call
- * this before `learnSymptom`.
+ * A wrong answer may be worse or more specific than the one that its bug was named after. During
+ * its first night, the bug is renamed. After that, the name stays, but does not excuse lasting
+ * damage. Call this before `learnSymptom`.
  */
 export function reviseName(bug: OpenBug, { found, night }: Sighting, bugs: readonly Bug[]): void {
   const [first] = bug.symptoms;
@@ -163,8 +165,8 @@ export function countFailure(bug: OpenBug, { line, found, night }: Sighting): vo
 }
 
 /**
- * Counts a stall. Random runs at its speed and at the normal one can dismiss it, and its scenario
- * can confirm it.
+ * Counts a stall. Random runs at the stall's speed and at normal speed can dismiss the doubt, and
+ * its scenario can confirm it.
  */
 export function learnDoubt(
   doubt: OpenBug,
@@ -187,15 +189,16 @@ export function learnDoubt(
   Object.assign(doubt, narrowPrerequisites(doubt, facts));
   doubt.symptoms = [{ kind: found.kind, ...(found.detail && { detail: found.detail }) }];
   doubt.minDurationMs = Math.min(doubt.minDurationMs ?? Infinity, line.usualMs ?? line.durationMs);
-  // The cell of a violation would only bring that violation back.
+  // Replaying the cell of a violation would only reproduce that violation.
   if (line.verdict !== 'violation') doubt.cells = line.cells;
   doubt.lastSeen = night.startedAt;
 }
 
 /**
- * Keeps a few runs of the last night that has any, those with a report first, and the faults of all.
+ * Keeps a few runs from the last night that found the bug, preferring those with a report, and
+ * records the faults of every run.
  *
- * @param night the name of its folder
+ * @param night the name of the night's folder
  */
 export function addExample(bug: OpenBug, { line, found }: Sighting, night: string): void {
   const { facts: _facts, doubted: _doubted, ...run } = line;
@@ -227,7 +230,7 @@ export function addExample(bug: OpenBug, { line, found }: Sighting, night: strin
 
 export function addReproducer(bug: OpenBug, reproducer: Reproducer): void {
   const all = [...bug.reproducers.filter(({ id }) => id !== reproducer.id), reproducer];
-  // A whole run is the first scenario to go, and then the oldest.
+  // Whole runs are dropped first, and then the oldest scenarios.
   const kept = all
     .filter(isScenario)
     .sort((a, b) => Number(b.source === 'original') - Number(a.source === 'original'))
@@ -250,16 +253,16 @@ export function addShrunk(
   if (scenario === undefined) return;
   const { isRepeatable } = getTraits(scenario);
   const replaced = isContinued && bug.reproducers.findLast(({ source }) => source === 'simplest');
-  // In real time, a longer scenario is not worth its minutes any more.
+  // Outside the simulator, a longer scenario is no longer worth the minutes that it takes.
   const isLong = ({ source }: Reproducer) =>
     !isRepeatable && (source === 'original' || source === 'borrowed');
   bug.reproducers = bug.reproducers.filter((own) => own !== replaced && !isLong(own));
   addReproducer(bug, scenario.trigger ? scenario : { ...scenario, faults: simplest.faults });
-  // Elsewhere, the runs of the scenario are counted like all others.
+  // Outside the simulator, the scenario's runs narrow the prerequisites like any other runs.
   if (isRepeatable) Object.assign(bug, narrowPrerequisites(bug, simplest));
 }
 
-/** The folder of the run that was shrunk to this one, beginning with that of its night. */
+/** The folder of the original run before shrinking. The path begins with its night's folder. */
 export function findOriginal({ run }: NonNullable<Bug['simplest']>): string {
   return posix.join(run, '../..');
 }

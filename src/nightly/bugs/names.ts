@@ -5,7 +5,7 @@ import type { Bug } from '../records.ts';
 const MAX_NAME = 32;
 const NUMBER = /-\d{1,2}$/;
 
-/** A symptom, or its form `unmasked`. */
+/** A symptom, or its `unmasked` form. */
 type Named = Symptom & { readonly hash?: string | undefined };
 
 /** Such as `stale-read`, or `typeerror-3f2a`. */
@@ -17,8 +17,8 @@ export function nameSymptom(symptom: Named, maxLength: number = MAX_NAME): strin
 }
 
 /**
- * The same with the store's function that has thrown: `typeerror-onvote-3f2a`. A bug has both
- * names.
+ * Like `nameSymptom`, but includes the store's function that threw: `typeerror-onvote-3f2a`. A bug
+ * has both names.
  */
 export function nameBug(symptom: Named): string {
   const { kind, thrownIn } = symptom;
@@ -27,7 +27,8 @@ export function nameBug(symptom: Named): string {
 }
 
 /**
- * That name, with a letter if another bug has it: `lost-write-b`. A number would mean the same bug.
+ * Appends a letter if another bug already has this name: `lost-write-b`. A numeric suffix would
+ * refer to the same bug.
  */
 export function findFreeName(name: string, bugs: readonly Bug[]): string {
   let free = name;

@@ -32,13 +32,13 @@ import { isCalled } from './names.ts';
 import { measureDoubt, measureWait, owesPass, type QuietWait } from './quiet.ts';
 import { findReproducerId, isScenario, restoreClaim } from './reproducers.ts';
 
-/** So many seeds of a bug are repeated, until one fails. */
+/** Up to this many seeds of a bug are replayed, until one fails. */
 const MAX_REPLAYS = 3;
-/** The runs of one night are shrunk at most so often for one bug. */
+/** The maximum number of searches for one bug among the runs of one night. */
 const MAX_SEARCHES = 2;
-/** With less time, the run of an earlier night waits for the next one. */
+/** With less time left, shrinking a run of an earlier night is postponed to the next night. */
 const MIN_SEARCH_MS = 60_000;
-/** A night leaves a scenario alone once so few of its passes would verify a fix. */
+/** A night stops measuring a scenario's rate once this many passes would verify a fix. */
 const SHORT_PROOF = 10;
 
 /** The night that asks for a run of a bug. */
@@ -56,13 +56,13 @@ export function replayScenario(reproducer: Reproducer): Job {
   return { claim, cluster, durationMs, seed, reproducer, why: 'failed before' };
 }
 
-/** The runs that repeat the latest seeds of a bug. That of the simplest run is the quickest. */
+/** The jobs that replay the latest seeds of a bug. The minimal run is the quickest to replay. */
 export function listReplays(bug: Bug): readonly Job[] {
   const simplest = bug.reproducers
     .filter(({ source }) => source === 'simplest')
     .map(replayScenario)
     .reverse();
-  // Where no seed repeats a run, the longer ones add nothing to it.
+  // Where a seed does not reproduce a run, the longer runs add nothing to the minimal run.
   if (simplest.some((job) => !getTraits(job).isRepeatable)) return simplest;
   const latest = bug.examples.flatMap((example) => repeatExample(bug, example, 'failed before'));
   const unique = new Map(
@@ -71,7 +71,7 @@ export function listReplays(bug: Bug): readonly Job[] {
   return [...unique.values()].slice(0, MAX_REPLAYS);
 }
 
-/** Where no seed repeats a run, a replay is only a first look at a new version. */
+/** Where a seed does not reproduce a run, a replay is only a first check of a new version. */
 export function isWorthReplaying(
   job: Job,
   { samples, version, badVersions }: BugEvidence,
@@ -92,13 +92,13 @@ export function chooseFaults(
   return needEach(countExposure(evidence, reproducer, evidence.laterVersions).lacking);
 }
 
-/** A first look at a bug that has no report tonight. */
+/** A first check of a bug that has no report tonight. */
 export function nextReplay(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { bug, evidence } = bugStatus;
   const { current } = situation;
   const { isRepeatable } = getTraits(situation);
   if (listTonight(bug.examples, current).some(({ run }) => run !== null)) return null;
-  // Where no seed repeats a run, a fresh one is as good, and counts.
+  // Where a seed does not reproduce a run, a fresh seed is just as good, and its run counts.
   const shrunk = orderToMeasure(evidence).filter(({ source }) => source === 'simplest');
   const [scenario] = isRepeatable ? [] : [...listReliableScenarios(evidence), ...shrunk];
   if (scenario)
@@ -111,8 +111,8 @@ export function nextReplay(bugStatus: BugStatus, situation: BugSituation): NextJ
 }
 
 /**
- * A new scenario gets its rate once. After that, it only runs until it has shown that it still
- * fails, or no longer does.
+ * The rate of a new scenario is measured once. After that, the scenario runs only until it is clear
+ * whether it still fails.
  */
 export function nextMeasure(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { evidence } = bugStatus;
@@ -125,7 +125,7 @@ export function nextMeasure(bugStatus: BugStatus, situation: BugSituation): Next
   );
   const untested = reliable.find((candidate) => !hasFailed && !isUseless(evidence, candidate));
   const reproducer = findUnmeasured(evidence, candidates, SHORT_PROOF) ?? untested;
-  // In the simulator, a study takes less time than the rate of a rare bug.
+  // In the simulator, shrinking takes less time than measuring the rate of a rare bug.
   const awaitsStudy = reproducer?.source === 'claim' && bugStatus.bug.studiedOn === undefined;
   return reproducer && !awaitsStudy ? plan(bugStatus, reproducer, situation) : null;
 }
@@ -146,8 +146,8 @@ export function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJo
 }
 
 /**
- * Outside the simulator, a bug without a scenario that still fails gets one search in a night. So
- * does each failure that its scenarios cannot explain, until a search finds nothing.
+ * Outside the simulator, a bug gets one search per night unless it has a scenario that still fails.
+ * Each failure that its scenarios cannot explain also gets a search, until one finds nothing.
  */
 export function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { bug, evidence } = bugStatus;
@@ -158,7 +158,7 @@ export function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJ
     (study) => study.bug && isCalled(bug, study.bug) && !(isSettled && study.simplest),
   );
   if (isSearched || !hasSearchLeft(examples)) return null;
-  // A folder has room for one simplest run.
+  // A run's folder can hold only one minimal run.
   const taken = ledger.bugs.flatMap((other) =>
     other !== bug && other.simplest ? findOriginal(other.simplest) : [],
   );
@@ -175,13 +175,13 @@ export function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJ
   return jobs.find((job) => canRun(job, situation)) ?? null;
 }
 
-/** The failures that its scenarios cannot explain, if it may get another scenario for them. */
+/** The failures that a bug's scenarios cannot explain, if the bug may get another scenario. */
 function listStrays(bugStatus: BugStatus): readonly ShrinkableRun[] {
   const { unexplained = [] } = bugStatus.evidence;
   return wantsStray(bugStatus) ? unexplained.flatMap(({ example }) => example ?? []) : [];
 }
 
-/** Whether a failure without the faults of its scenarios would be shrunk. */
+/** Whether a failure that lacks the faults of the bug's scenarios would be shrunk. */
 export function wantsStray({ bug, evidence: { unexplained = [] } }: BugStatus): boolean {
   const shrunk = bug.reproducers.filter(({ source }) => source === 'simplest');
   const examples = unexplained.flatMap(({ example }) => example ?? []);
@@ -217,7 +217,8 @@ export function nextProof(bugStatus: BugStatus, situation: BugSituation): NextJo
 }
 
 /**
- * A bug of another branch gets the runs of a proof, or without a scenario those of one quiet night.
+ * A bug of another branch gets the runs that would verify a fix or, if it has no scenario, the runs
+ * of one quiet night.
  */
 export function nextVisit(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { bug, proof } = bugStatus;
@@ -226,8 +227,8 @@ export function nextVisit(bugStatus: BugStatus, situation: BugSituation): NextJo
 }
 
 /**
- * Its scenario may confirm a doubt. Then the night has to become a quiet one, so a scenario that
- * proves nothing must leave time for that.
+ * A doubt's scenario runs first, because it may confirm the doubt. Its tries are limited, so that
+ * an inconclusive scenario leaves time for the runs that make the night quiet.
  */
 export function nextDoubtRun(doubt: Bug, situation: BugSituation): NextJob | null {
   const { current, ledger } = situation;
@@ -241,7 +242,8 @@ export function nextDoubtRun(doubt: Bug, situation: BugSituation): NextJob | nul
 }
 
 /**
- * A random run with the faults that tonight lacks to count as quiet. The night chooses its length.
+ * A random run with the faults that tonight still needs in order to count as quiet. The night
+ * chooses the run's length.
  */
 export function nextQuietRun(
   bug: Bug,
@@ -281,7 +283,7 @@ function planRun(bug: Bug, reproducer: Reproducer, situation: BugSituation): Nex
   return isPossible ? { claim, cluster, durationMs, reproducer, needed, why: 'bug' } : null;
 }
 
-/** Also the runs in progress. */
+/** Counts tonight's runs of a reproducer, including those in progress. */
 function countTonight({ id }: Reproducer, { current: { night } }: BugSituation): number {
   const ended = night.counts.find(({ reproducer }) => reproducer === id)?.runs ?? 0;
   return ended + night.running.filter(({ reproducer }) => reproducer?.id === id).length;

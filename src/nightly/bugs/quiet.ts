@@ -1,6 +1,6 @@
 /**
- * Counts the nights that could have shown a bug and did not. They close a doubt, and a bug that no
- * scenario can verify.
+ * Counts the quiet nights, which could have shown a bug but did not. They close a doubt, or a bug
+ * whose fix no scenario can verify.
  */
 import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { type Claim, findSuccessors } from '../claims/claim.ts';
@@ -9,7 +9,7 @@ import { countExposure, gatherRuns } from './evidence.ts';
 import { listNeeds, type Need, nameNeed } from './exposure.ts';
 import { isScenario } from './reproducers.ts';
 
-/** How far the nights since its last sighting are from closing a bug. */
+/** The progress towards closing a bug, in the nights since it was last seen. */
 export interface QuietWait {
   readonly quietNights: number;
   /** The random runs of those nights that could have shown it. */
@@ -21,7 +21,7 @@ export interface QuietWait {
   readonly lacking: Need | null;
 }
 
-/** For each need of a bug: the runs of its claims in a night that have met it and passed. */
+/** For each need of a bug: how many of a night's runs of its claims met the need and passed. */
 export function countPassesByNeed(
   bug: Bug,
   { version, counts }: Pick<NightRecord, 'version' | 'counts'>,
@@ -38,7 +38,9 @@ export function countPassesByNeed(
   return Object.fromEntries(passes.filter(([, runs]) => runs > 0));
 }
 
-/** A doubt that its scenario has shown again needs a pass of that scenario in each quiet night. */
+/**
+ * If a doubt's scenario has reproduced the doubt, each quiet night needs a pass of that scenario.
+ */
 export function owesPass(doubt: Bug, scenario: Reproducer, counts: NightRecord['counts']): boolean {
   return (
     isScenario(scenario) &&
@@ -47,7 +49,7 @@ export function owesPass(doubt: Bug, scenario: Reproducer, counts: NightRecord['
   );
 }
 
-/** Nobody knows which fault has caused a failure without a scenario, so each is a need. */
+/** Any fault before a failure without a scenario may have caused it, so each kind is a need. */
 function listQuietNeeds(bug: Bug, runs: readonly FailedRun[]): readonly Need[] {
   const kinds = new Set(runs.flatMap(({ faults }) => faults));
   return [...listNeeds(bug), ...[...kinds].map((kind) => [kind])];
@@ -56,7 +58,7 @@ function listQuietNeeds(bug: Bug, runs: readonly FailedRun[]): readonly Need[] {
 /**
  * Each need of a bug must have its quiet nights, so the one with the fewest decides.
  *
- * @param unexplained the failures for which the bug's scenarios cannot speak
+ * @param unexplained the failures that the bug's scenarios cannot explain
  */
 export function measureWait(
   bug: Bug,

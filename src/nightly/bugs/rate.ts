@@ -11,10 +11,10 @@ const DOUBT = 0.05;
 
 const ROUNDING = 1e-9;
 
-/** More failures count as so many, at the same rate. That is quicker, and only more cautious. */
+/** Larger counts are scaled down to this at the same rate, which is faster and more cautious. */
 const MAX_FAILED = 1000;
 
-/** The lowest rate that explains so many failures: the bound of Clopper and Pearson, at 95 %. */
+/** The lowest rate that is consistent with these failures: the Clopper-Pearson bound at 95 %. */
 export function findLowestRate({ failed, runs }: FailureRate): number {
   if (failed === 0) return 0;
   if (failed > MAX_FAILED)
@@ -45,8 +45,8 @@ function sumBinomial(most: number, runs: number, rate: number): number {
 }
 
 /**
- * After so many runs, a bug with this rate has shown with this probability. Two failures in two
- * runs do not show that every run fails.
+ * The number of runs after which a bug with this rate would have occurred with this probability.
+ * The rate is smoothed, because two failures in two runs do not prove that every run fails.
  */
 export function countRunsToRuleOut({ failed, runs }: FailureRate, probability: number): number {
   if (failed === 0) return Infinity;
@@ -54,9 +54,9 @@ export function countRunsToRuleOut({ failed, runs }: FailureRate, probability: n
 }
 
 /**
- * After so many passes, luck explains with at most 1 - `probability` why all failures fell on the
- * earlier runs. It is Fisher's exact test in a closed form that errs towards more passes, and
- * assumes nothing about when a bug shows.
+ * The number of passes after which the chance is at most 1 - `probability` that all failures fell
+ * on the earlier runs by luck. This is Fisher's exact test in a closed form that errs towards more
+ * passes. It assumes nothing about when in a run the bug occurs.
  */
 export function countRunsToDiffer({ failed, runs }: FailureRate, probability: number): number {
   if (failed === 0) return Infinity;

@@ -25,7 +25,8 @@ export function makeShortHash(value: unknown, digits: number): string {
 const claimIds = new Map<string, string>();
 
 /**
- * The usual runs of a claim that have one length. Nights store its id, so that must never change.
+ * The reproducer for a claim's usual runs of one length. Nights store its id, so the way the id is
+ * computed must never change.
  */
 export function makeClaimReproducer(origin: Origin): Reproducer {
   const { claim, conditions, cluster, durationMs, usualMs, speed } = origin;
@@ -42,7 +43,7 @@ export function makeClaimReproducer(origin: Origin): Reproducer {
   };
 }
 
-/** What the usual runs of a claim share, whatever their length. Nights store this too. */
+/** The id that all usual runs of a claim share, whatever their length. Nights store it too. */
 export function findClaimId(origin: Origin): string {
   return hashOnce(`${nameRuntime(origin)} ${origin.conditions}`);
 }
@@ -91,13 +92,13 @@ export function makeFileReproducer(
   };
 }
 
-/** How long the contents of a scenario file take in real time. 0 if they do not say. */
+/** The duration of a scenario file in real time, or 0 if the file does not specify it. */
 export function readRealLengthMs(scenario: unknown, runtime: Pick<Origin, 'cluster'>): number {
   if (getTraits(runtime).hasVirtualTime) return 0;
   return durationMsOf(String(Object(scenario).run?.duration)) || 0;
 }
 
-/** Whether it plays a scenario, and not the usual runs of a claim. */
+/** Whether a reproducer plays a scenario, rather than the usual runs of a claim. */
 export function isScenario({ source }: Pick<Reproducer, 'source'>): boolean {
   return source !== 'claim';
 }
@@ -118,9 +119,10 @@ export function saveScenario(folder: string, reproducer: Pick<Reproducer, 'id' |
 }
 
 /**
- * The claim with which a reproducer runs. If the claim was edited since, or a bisection has checked
- * out an older file, its conditions are enough. Undefined if they name a scenario that is gone.
- * The options that choose the store's code are always today's.
+ * The claim with which a reproducer runs. If the claim has since been edited, or a bisection has
+ * checked out an older file, it is rebuilt from the reproducer's conditions. Undefined if those
+ * name a scenario that no longer exists. The options that choose the store's code are always
+ * current.
  */
 export function restoreClaim(claims: readonly Claim[], reproducer: Reproducer): Claim | undefined {
   const { claim: name, source } = reproducer;
@@ -175,7 +177,7 @@ function addRuns<T extends RunCount>(a: T, b: T): T {
   };
 }
 
-/** All its numbers but the length of each run. */
+/** All numeric fields of a count except `durationMs`. */
 function pickAmounts({ durationMs: _, ...count }: RunCount): Readonly<Record<string, number>> {
   const amounts = Object.entries<unknown>(count).flatMap(([name, value]) =>
     typeof value === 'number' ? [[name, value] as const] : [],
