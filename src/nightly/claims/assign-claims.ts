@@ -12,7 +12,8 @@ import { toRunOptions } from './claim-runs.ts';
 export interface ClaimsByRuntime {
   readonly claims: ReadonlyMap<RuntimeName, readonly Claim[]>;
   /**
-   * The runtimes, claims, kinds of fault and situations that it leaves out, each with the reason.
+   * The runtimes, claims, kinds of fault and situations that the night leaves out, each with the
+   * reason.
    */
   readonly leftOut: Readonly<Record<string, string>>;
 }
@@ -70,7 +71,7 @@ export function assignClaims(
   return { claims: possible, leftOut };
 }
 
-/** The kinds of fault that seeds draw from, for the claims that should hold and name none. */
+/** The kinds of fault that seeds draw from, for claims that should hold and specify no faults. */
 export function listDrawnKinds(system: System, claims: readonly Claim[]): readonly FaultKind[] {
   if (!claims.some((claim) => claim.expect === 'linearizable' && !claim.faults && !claim.scenario))
     return [];

@@ -28,7 +28,7 @@ export function fitClaims(
   planPhases(durationMs);
   return claims.map((claim) => {
     if (isSelfTest(claim, system)) return { ...claim, durationMs: MIN_DURATION_MS };
-    // Some runs of each night keep the true time.
+    // Some runs of each night use normal speed.
     const options = { seed: 1, system: { ...system, speed: 1 }, ...toRunOptions(claim) };
     if (!isChosen && claim.scenario === undefined) {
       const neededMs = chooseDurationMs(durationMs, findTrueElectionMs(system), claim.faults);
@@ -46,16 +46,16 @@ export function fitClaims(
 }
 
 /**
- * The planted bug is in the clients. So where time is real, it gets the shortest run, without
- * faults.
+ * The planted bug is in the clients, so outside the simulator it gets the shortest possible run,
+ * without faults.
  */
 function isSelfTest({ hasPlantedBug = false }: Claim, system: System): boolean {
   return hasPlantedBug && !getTraits(system).hasVirtualTime;
 }
 
 /**
- * The claim for one run. If it was restored from a time when the store listed other kinds of fault,
- * the seed draws from those: fewer kinds must not pass for a fix.
+ * The claim for one run. If the claim was restored from a time when the store listed other kinds of
+ * fault, the seed draws from those kinds, so that removing a kind is not mistaken for a fix.
  */
 export function withOwnKinds(
   claim: Claim,
@@ -99,7 +99,10 @@ export function toRunOptions(claim: Claim): Omit<RunOptions, 'seed' | 'system' |
   };
 }
 
-/** The same for a run of the tour. Its clients and keys suit all classics, unless it has only one. */
+/**
+ * Like `toRunOptions`, for a run of the tour. The numbers of clients and keys suit all classics,
+ * unless the run plays only one.
+ */
 export function toTourOptions(
   claim: Claim,
   { classics }: TourOrders,

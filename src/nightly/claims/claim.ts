@@ -13,12 +13,13 @@ export interface Claim extends OptionsOfRole<'store' | 'promise'> {
   /** The system's own settings. */
   readonly settings: Settings;
   /**
-   * The values that its runs have for all other settings. Missing if there are none, or seeds draw
-   * them.
+   * The values of all other settings in the claim's runs. Missing if there are no other settings,
+   * or if seeds draw them.
    */
   readonly defaults?: Settings;
   /**
-   * If there is one, the claim is about transactions, which must be this instead of linearizable.
+   * If set, the claim is about transactions, which must satisfy this consistency model instead of
+   * linearizability.
    */
   readonly consistency?: Consistency;
   /** The hash of the user's module, if the workload is their own. */
@@ -34,8 +35,8 @@ export interface Claim extends OptionsOfRole<'store' | 'promise'> {
   /** The hash of the scenario's contents. */
   readonly scenarioHash?: string | undefined;
   /**
-   * `violation`: the store is known not to be linearizable with these settings. A night that does
-   * not find a violation cannot find others either.
+   * `violation`: the store is known not to be linearizable with these settings. A night that misses
+   * this violation would miss others too.
    */
   readonly expect: 'linearizable' | 'violation';
   /** Whether the clients of its runs are broken on purpose. */
@@ -53,7 +54,7 @@ export interface RequiredEvidence {
   /** How many faults of each kind had an effect. */
   readonly faults: ByKind<number>;
   /**
-   * Set if the user has not named `faults`. Only then may a night do without a kind that it avoids.
+   * Set if the user did not specify `faults`. Only then may a night waive a kind that it avoids.
    * @internal
    */
   readonly hasDefaultFaults?: true;
@@ -66,8 +67,8 @@ export interface RequiredEvidence {
 }
 
 /**
- * For claims that name none, and for stores without claims, in the simulator. Each store supports
- * these faults.
+ * The evidence required in the simulator for claims that specify none, and for stores without
+ * claims. Every store supports these faults.
  */
 export const DEFAULT_EVIDENCE: RequiredEvidence = {
   operations: 10_000,
@@ -77,8 +78,8 @@ export const DEFAULT_EVIDENCE: RequiredEvidence = {
 };
 
 /**
- * The same elsewhere. One cluster reaches this in a night of the default length, also for two
- * claims.
+ * The default evidence outside the simulator. One cluster gathers it in a night of the default
+ * length, even for two claims.
  */
 export const REAL_TIME_EVIDENCE: RequiredEvidence = {
   operations: 2000,
@@ -95,7 +96,7 @@ export const DEFAULT_CLAIM: Claim = {
 };
 
 /**
- * For stores that are not known to violate anything, so that each night has a violation to find.
+ * The self-check for stores without a known violation, so that each night has a violation to find.
  */
 export const PLANTED_BUG: Claim = {
   ...DEFAULT_CLAIM,
@@ -134,8 +135,8 @@ export function encodeConditions(claim: Claim): string {
 }
 
 /**
- * The claims that promise what an earlier claim did. If none tests the same releases, that is the
- * claim of its name, with the releases that it has today.
+ * The current claims that promise what an earlier claim did. If none of them tests the same
+ * releases, the successor is the claim with the same name, whichever releases it tests now.
  */
 export function findSuccessors(
   claims: readonly Claim[],
@@ -157,7 +158,7 @@ export function findSuccessors(
   return named.length > 0 ? named : same;
 }
 
-/** The settings that a claim has if it names none, unless seeds draw them. */
+/** The store's default settings, unless seeds draw them. */
 export function findDefaults(system: System): Pick<Claim, 'defaults'> {
   const defaults = system.drawSettings ? {} : system.chooseSettings({});
   return Object.keys(defaults).length > 0 ? { defaults } : {};

@@ -5,9 +5,9 @@ import type { Reproducer } from '../records.ts';
 import { type Claim, findSuccessors, nameOnOneLine } from './claim.ts';
 import { addSelfCheck } from './read-claims.ts';
 
-/** The claims of a store, as a night divides them. */
+/** The claims of a store, divided into those that a night tests and those that it skips. */
 export interface ClaimSelection {
-  /** Those that it tests, with its self-check. */
+  /** The claims that the night tests, including its self-check. */
   readonly claims: readonly Claim[];
   /** The name of the claim that the user has chosen. Missing if the night tests all. @internal */
   readonly onlyClaim?: string | undefined;
@@ -59,8 +59,8 @@ export function listAllClaims({ claims, skippedClaims = [] }: ClaimSelection): r
 }
 
 /**
- * Whether a night leaves out the runs of a reproducer. That takes all claims to decide: the chosen
- * one alone would pass for the successor of each claim with its settings.
+ * Whether a night leaves out the runs of a reproducer. This must consider all claims, because the
+ * chosen claim alone would look like the successor of every claim with the same settings.
  */
 export function skipsReproducer(
   selection: ClaimSelection,

@@ -119,12 +119,12 @@ export function addSelfCheck(read: readonly Claim[]): readonly Claim[] {
   // A client that can only transact cannot run the usual workload.
   if (read.some(({ workload }) => workload === 'bank'))
     return [...read, { ...PLANTED_BUG, workload: 'bank' }];
-  // A client that only has queues cannot run it either.
+  // A client that only has queues cannot run the usual workload either.
   const queue = read.find(({ workload }) => workload === 'total-queue');
   if (queue?.guarantee !== undefined)
     return [...read, { ...PLANTED_BUG, workload: 'total-queue', guarantee: queue.guarantee }];
   if (read.some(({ consistency }) => consistency === undefined)) return [...read, PLANTED_BUG];
-  // Old values break the order of a session. The weaker promises of transactions allow them.
+  // Old values violate the order of a session, but weaker transactional models allow them.
   const { consistency } = read.find((other) => isForSingleOperations(other.consistency)) ?? {};
   if (consistency !== undefined) return [...read, { ...PLANTED_BUG, consistency }];
   return [...read, { ...PLANTED_BUG, consistency: 'strict-serializable' }];
@@ -247,7 +247,7 @@ const evidence = z.strictObject(
   EXPECTED.evidence,
 );
 
-/** `planRun` checks their values. */
+/** The run options of a claim. `planRun` checks their values. */
 const options = Object.fromEntries(
   listByRole(...CLAIM_ROLES).map(({ flag, type, choices, expected }) => [
     flag,

@@ -29,30 +29,33 @@ export interface ClaimStatus {
   readonly progress: number;
   /** Each kind of evidence that the claim requires. */
   readonly requirements: readonly Requirement[];
-  /** The evidence that lacks most, such as `12 of 50 crash faults`; null if nothing is missing. */
+  /**
+   * The requirement that is furthest from being met, such as `12 of 50 crash faults`; null if
+   * nothing is missing.
+   */
   readonly missing: string | null;
   /**
-   * The same even if it is refuted. The runs with a violation then count too, because they would
-   * have shown another one.
+   * Like `missing`, but also set if the claim is refuted. Runs with a violation then count too,
+   * because they would have revealed a second violation.
    */
   readonly lacking: string | null;
   /** What `lacking` counts, such as `crash faults`; null if more runs would not help. */
   readonly lacks: string | null;
   /**
-   * How long it takes to gather the rest at the pace of the last night; null if that night gives no
-   * pace.
+   * How long it would take to gather the remaining evidence at the pace of the last night; null if
+   * that night gives no estimate.
    */
   readonly leftMs: number | null;
-  /** What its last night has left open, even if it is refuted. */
+  /** What the claim's last night left unresolved. Also set if the claim is refuted. */
   readonly doubt: string | null;
   /**
-   * The latest run that was kept, of those that decided the state. It begins with its night's
+   * The latest kept run among those that decided the state. The path begins with its night's
    * folder.
    */
   readonly example: string | null;
 }
 
-/** The evidence of so many versions is kept, because branches and reverts return to them. */
+/** Evidence is kept for this many versions, because branches and reverts return to old ones. */
 const MAX_VERSIONS = 20;
 
 /** Adds what a night has done for its claims. */
@@ -98,7 +101,9 @@ export function addEvidence(
   return all.filter(({ version, tally }) => versions.includes(version) || isSkipped(tally));
 }
 
-/** A name is only a label, so a claim gets the evidence of former names that had its conditions. */
+/**
+ * A name is only a label, so a renamed claim inherits the evidence that has the same conditions.
+ */
 export function inheritEvidence(
   known: readonly ClaimEvidence[],
   claim: Claim,
@@ -159,7 +164,7 @@ export function addTried(
  * The state of a claim. Evidence counts only for one version of the store. An expected violation
  * has to be found in the last night itself.
  *
- * @param known with that of the last night
+ * @param known the evidence of all nights, including the last
  * @param version default: that of the last night
  */
 export function statusOf(
@@ -207,7 +212,7 @@ export function statusOf(
   };
 }
 
-/** The slowest part decides. Null if the night has gathered nothing of a part that is missing. */
+/** The slowest part decides. Null if the night made no progress on an incomplete part. */
 function estimateLeftMs(
   parts: readonly Part[],
   gathered: readonly Part[],
@@ -233,13 +238,14 @@ function partsOf(
 ): readonly [Part, ...Part[]] {
   if (expect === 'violation')
     return [{ progress: 0, text: 'no violation was found yet', noun: null }];
-  // No number of other runs outweighs a doubt. The user may have settled that of an earlier night.
+  // No number of other runs outweighs a doubt. Only the last night's doubt counts, because the user
+  // may have resolved an earlier one.
   if (doubt !== undefined) return [{ progress: 0, text: doubt, noun: null }];
   const [unitMs, unit] =
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);
-  // Only runs with chains fill a table, and another machine may have listed faults that this one
-  // lacks.
+  // Only runs with chains fill the `tried` table, and another machine may have added faults that
+  // this machine does not support.
   const basics = (evidence.hasBasics && tried ? listBasics(tried) : []).filter(
     ({ cells }) =>
       !cells.some(({ row }) => row in listMissing(coverage) || avoided.includes(toKind(row))),
