@@ -25,8 +25,8 @@ import { type GoalDraft, measureUnmet } from './draft.ts';
 type PlanRun = (bug: AssessedBug, situation: BugSituation) => NextJob | null;
 
 /**
- * Each bug that is not fixed gets a first look, which often shows at once that it is still there:
- * its old seeds in the simulator, and elsewhere its scenario with a new seed.
+ * Each bug that is not fixed gets a first check, which often shows at once that the bug is still
+ * there. The simulator replays its old seeds, and other runtimes play its scenario with a new seed.
  */
 export function listFirstLooks(facts: NightFacts): readonly GoalDraft[] {
   const { startedAt, counts } = facts.current.night;
@@ -44,7 +44,7 @@ export function listFirstLooks(facts: NightFacts): readonly GoalDraft[] {
   );
 }
 
-/** Each open bug has a failure rate, from which it follows how many passes verify a fix. */
+/** Each open bug has a failure rate, which determines how many passes verify a fix. */
 export function listRates(facts: NightFacts): readonly GoalDraft[] {
   return facts.bugs
     .filter(isShowing)
@@ -59,8 +59,8 @@ export function listFirstShrinks(facts: NightFacts): readonly GoalDraft[] {
 }
 
 /**
- * The same for a bug that has resisted shrinking, or that no longer shows. Such a bug must not keep
- * all fixes waiting, night after night.
+ * Like `listFirstShrinks`, for bugs that could not be shrunk before or no longer occur. They come
+ * later, so that they do not delay the verification of fixes night after night.
  */
 export function listLateShrinks(facts: NightFacts): readonly GoalDraft[] {
   const resisting = facts.bugs.filter((own) => isShowing(own) && own.bug.hasResisted);
@@ -82,7 +82,7 @@ export function listDoubts(facts: NightFacts): readonly GoalDraft[] {
   }));
 }
 
-/** A bug that no scenario can verify stays away for three nights on changed code. */
+/** A bug whose fix no scenario can verify does not occur for three nights on changed code. */
 export function listQuietNights(facts: NightFacts): readonly GoalDraft[] {
   return draftQuietNights(facts).filter(({ isOptional }) => !isOptional);
 }
@@ -100,8 +100,9 @@ function draftQuietNights(facts: NightFacts): readonly GoalDraft[] {
 }
 
 /**
- * A fix that the verdict waits for is verified. Outside the simulator, that may take more than the
- * share of bugs, because it is the quickest way to a pass, unless most runs count for nothing.
+ * Each fix that the verdict waits for is verified. Outside the simulator, this may exceed the bugs'
+ * share of the time, because it is the quickest way to a passing night, unless most runs do not
+ * count.
  */
 export function listUrgentFixes(facts: NightFacts): readonly GoalDraft[] {
   return selectChanged(facts)
@@ -117,8 +118,8 @@ export function listSlowFixes(facts: NightFacts): readonly GoalDraft[] {
 }
 
 /**
- * A bug of another branch may be older than that branch, or have come here in a squash. Only runs
- * can tell.
+ * A bug of another branch may predate that branch, or may have reached this branch in a squash
+ * merge. Only runs can tell.
  */
 export function listOtherBranches(facts: NightFacts): readonly GoalDraft[] {
   return selectElsewhere(facts).map((own) => draftGoal(own, measureProof(own), nextVisit, facts));
@@ -133,7 +134,7 @@ function measureProof({ proof }: AssessedBug): number {
   return proof === null ? 0 : measureUnmet(proof.passed, proof.needed);
 }
 
-/** An allowed exit that has shown on this version is worth no further run. */
+/** An allowed exit that has occurred on this version needs no further runs. */
 function isShowing({ bug, state, claims }: AssessedBug): boolean {
   return state === 'open' && !bug.isAllowed && claims.length > 0;
 }
@@ -147,7 +148,7 @@ function selectWaiting({ bugs }: NightFacts): readonly AssessedBug[] {
   return bugs.filter((own) => isUnverified(own) && own.wait !== null);
 }
 
-/** The bugs that wait for passes. The one that has had least time on this version comes first. */
+/** The bugs that wait for passes. The bug with the least run time on this version comes first. */
 function selectChanged({ bugs }: NightFacts): readonly AssessedBug[] {
   const measureMs = ({ evidence, proof }: AssessedBug) =>
     proof ? count(evidence, proof.reproducer, [evidence.version]).timeMs : 0;
@@ -174,7 +175,7 @@ function draftGoal(
   };
 }
 
-/** A bug gets no runs while it is being shrunk, or while the bug that has replaced it shows. */
+/** A bug gets no runs while it is being shrunk, or while the bug that replaced it is open. */
 function isWorthRuns({ bug }: AssessedBug, { bugs, current }: NightFacts, slot: Slot): boolean {
   const isSuccessor = (other: AssessedBug) =>
     other.bug.resembles === bug.name && other.state === 'open';

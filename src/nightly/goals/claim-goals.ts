@@ -11,13 +11,14 @@ import { emptyTally, runsIn } from '../tally.ts';
 import { type GoalDraft, measureUnmet } from './draft.ts';
 
 /**
- * What a kind of fault that a claim has not had is worth, beside one fault that its evidence lacks.
+ * The weight of a kind of fault that a claim has not had yet, relative to one fault that its
+ * evidence lacks.
  */
 const UNTRIED_WEIGHT = 0.25;
 
 /**
- * Each expected violation is found tonight. While the night goes on, that may still happen, and the
- * goal `end` blocks a pass instead.
+ * Each expected violation is found tonight. While the night is running, the violation may still be
+ * found, so the `end` goal blocks a pass instead.
  */
 export function listSelfChecks({ claims, current: { night } }: NightFacts): readonly GoalDraft[] {
   const checks = claims.filter(({ claim }) => claim.expect === 'violation');
@@ -41,7 +42,7 @@ export function listFirstLap(facts: NightFacts): readonly GoalDraft[] {
   return [draftTour(facts, true)];
 }
 
-/** The tour goes on: with what its first lap has left, and then in turn with the other faults. */
+/** The tour continues with the rest of its first lap, and then alternates with other faults. */
 export function listLaps(facts: NightFacts): readonly GoalDraft[] {
   return [draftTour(facts, false)];
 }
@@ -112,7 +113,7 @@ function planFreshRun(own: AssessedClaim, { current }: NightFacts, slot: Slot): 
   return { ...job, why: 'evidence', ...(wanted && { wanted }) };
 }
 
-/** Only the main runtime works for evidence. */
+/** Only the main runtime schedules runs specifically to gather evidence. */
 function lacksEvidence({ status }: AssessedClaim, { isMain }: Slot): boolean {
   return isMain && status.progress < 1;
 }
@@ -122,8 +123,8 @@ function isOffered(name: string, { claims }: Slot): boolean {
 }
 
 /**
- * What its evidence lacks, and one of each kind that it has not had, so that no kind is crowded
- * out.
+ * The faults that a claim's evidence lacks, plus one of each kind that the claim has not had yet,
+ * so that no kind is crowded out.
  */
 function listLackingFaults(
   { claim, status }: AssessedClaim,

@@ -1,7 +1,7 @@
-/** What the function of a kind of goal returns. */
+/** The result of the `list` function of a kind of goal. */
 import type { Goal } from '../state/night-state.ts';
 
-/** A goal before its row in the table has added the rest. */
+/** A goal without the fields that its row in `kinds.ts` adds. */
 export interface GoalDraft extends Pick<Goal, 'subject' | 'progress'> {
   /** Set if this goal blocks no pass, although others of its kind do. */
   readonly isOptional?: boolean;
@@ -10,8 +10,8 @@ export interface GoalDraft extends Pick<Goal, 'subject' | 'progress'> {
 }
 
 /**
- * The progress of a goal that is known not to be met, so it is never 1. If its count is complete,
- * something else is missing, and the count says nothing.
+ * The progress of a goal that is known not to be met, so the result is never 1. A complete count
+ * gives 0, because something else must be missing and the count is meaningless.
  */
 export function measureUnmet(count: number, needed: number): number {
   return count < needed ? count / needed : 0;

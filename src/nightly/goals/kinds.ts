@@ -1,4 +1,4 @@
-/** The table of all that a night can want. */
+/** The table of all kinds of goal that a night can have. */
 import { getTraits } from '../../contract/runtime.ts';
 import type { Goal, NightFacts, Slot } from '../state/night-state.ts';
 import {

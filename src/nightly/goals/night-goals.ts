@@ -1,4 +1,4 @@
-/** The goals that are about the test itself: it works, it ends, and its records are whole. */
+/** The goals that are about the night itself: it works, it ends, and its records are complete. */
 import { basename } from 'node:path';
 import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -10,13 +10,13 @@ import type { NightFacts, Slot } from '../state/night-state.ts';
 import { getStrategy } from '../strategy.ts';
 import { type GoalDraft, measureUnmet } from './draft.ts';
 
-/** Nothing, such as a full disk, has ended the night early. */
+/** No failure, such as a full disk, has ended the night early. */
 export function listFailure({ current, failure }: NightFacts): readonly GoalDraft[] {
   const subject = { type: 'failure', name: basename(current.folder) } as const;
   return [{ subject, progress: Number(failure === null) }];
 }
 
-/** The night has ended, because no further run fits. A night that was stopped has not. */
+/** The night has ended because no further run fits. A night that was stopped does not count. */
 export function listEnd({ current: { folder, night } }: NightFacts): readonly GoalDraft[] {
   const progress = night.endedAt === null ? measureUnmet(night.spentMs, night.budgetMs) : 1;
   return [{ subject: { type: 'night', name: basename(folder) }, progress }];
@@ -51,7 +51,7 @@ function planRetry(line: FailureLine, { night }: StoredNight, slot: Slot): NextJ
   return { claim, seed, durationMs, played, ...clock, cluster, why: 'failed before' };
 }
 
-/** No seed has ended with an error in each of its runs. An error that passed later says nothing. */
+/** No seed ends with an error in all its runs. An error is ignored if a retry passed. */
 export function listCertainErrors({ errors }: NightFacts): readonly GoalDraft[] {
   return errors
     .filter(({ status }) => status === 'certain')
