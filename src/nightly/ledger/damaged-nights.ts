@@ -21,8 +21,8 @@ import { summarizeRun } from '../runs/run-in-folder.ts';
 const UNKNOWN_SCENARIO = 'unknown';
 
 /**
- * Stands in for a night whose `night.json` cannot be read. It has the fields before the damage, and
- * the failures. Its `system` is empty and its `number` is 0 if those are lost.
+ * A substitute for a night whose `night.json` cannot be read. It has the fields that precede the
+ * damage, and the failures. `system` is empty and `number` is 0 if those fields are lost.
  *
  * @returns null if the night has not recorded anything yet
  */
@@ -32,7 +32,7 @@ export function recoverNight(folder: string): StoredNight | null {
   if (!existsSync(file) && failures.length === 0) return null;
   const intact = existsSync(file) ? readIntactFields(readFileSync(file, 'utf8')) : {};
   const { number = 0, definition, node, shard } = intact;
-  // A name alone does not tell the store, and the version follows all that does.
+  // A name alone does not identify the store. `version` comes after all fields that do.
   const system = (definition !== undefined && 'version' in intact && intact.system) || '';
   const fields = intact.format === NIGHT_FORMAT ? intact : {};
   const night: NightRecord = {
@@ -59,7 +59,7 @@ export function recoverNight(folder: string): StoredNight | null {
     number,
     system,
     node,
-    // No command continues it, or writes to it.
+    // These values keep any command from continuing the night or writing to it.
     endedAt: null,
     command: '',
     running: [],
@@ -78,7 +78,7 @@ export function recoverNight(folder: string): StoredNight | null {
   };
 }
 
-/** JSON is YAML, whose parser goes on after an error. */
+/** Uses the YAML parser, because JSON is valid YAML and that parser continues after an error. */
 function readIntactFields(text: string): Partial<NightRecord> {
   const { contents, errors } = parseDocument(text);
   const [damagedAt = Infinity] = errors[0]?.pos ?? [];
@@ -114,7 +114,9 @@ function isWhole(folder: string, night: NightRecord): boolean {
   return readFailures(folder).length >= countExpected(folder, { ...night, endedAt: '' });
 }
 
-/** A night that was killed may have an unfinished last line, whose run it makes again. */
+/**
+ * A killed night may have an incomplete last line, which is ignored because that run is repeated.
+ */
 function countExpected(folder: string, { endedAt, failureLines = 0 }: NightRecord): number {
   const lines = [...readLines(join(folder, FAILURES_FILE), endedAt === null ? 'drop' : 'keep')];
   return Math.max(failureLines, lines.filter((line) => line.trim() !== '').length);

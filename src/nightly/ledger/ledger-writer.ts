@@ -61,7 +61,7 @@ import { listSeedRanges } from '../shards/shard.ts';
 import { countAnswered, runsIn } from '../tally.ts';
 import { Lineage } from './lineage.ts';
 
-/** Later commits inherit a fix, so only so many nights after a bug are searched for it. */
+/** Later commits inherit a fix, so only this many nights after a bug are searched for its fix. */
 const MAX_FIXING_NIGHTS = 30;
 
 export const EMPTY_LEDGER: Ledger = {
@@ -75,9 +75,9 @@ export const EMPTY_LEDGER: Ledger = {
   seeds: [],
 };
 
-/** The rules by which findings get their bugs. */
+/** The rules that assign findings to bugs. */
 export interface Filing {
-  /** Undefined if it is a new one. `beside` has the bugs of the earlier findings of its run. */
+  /** Undefined for a new bug. `beside` holds the bugs of the earlier findings in the same run. */
   findBug(
     sighting: Sighting,
     bugs: readonly OpenBug[],
@@ -122,8 +122,8 @@ export function enterRepeats(ledger: Ledger, lines: readonly RepeatLine[]): Ledg
 }
 
 /**
- * Adds one night to the ledger, run by run. A further run costs the same, however long the night
- * is.
+ * Adds one night to the ledger, run by run. The cost of adding a run does not depend on the length
+ * of the night.
  */
 export class LedgerWriter {
   readonly #before: Ledger;
@@ -132,7 +132,7 @@ export class LedgerWriter {
   readonly #known: KnownAtStart;
   readonly #bugs: OpenBug[];
   readonly #doubts: OpenBug[];
-  /** The bugs that each failed run has shown, that of its first finding first. */
+  /** The bugs that each failed run showed, starting with the bug of its first finding. */
   readonly #shown = new Map<string, readonly OpenBug[]>();
   /** The kinds of fault before each failure that has a folder. */
   readonly #faults = new Map<string, Reproducer['faults']>();
@@ -153,7 +153,7 @@ export class LedgerWriter {
     for (const line of failures) this.enter(line, night);
   }
 
-  /** Gives each finding of a run to a known bug or doubt, or to a new one. */
+  /** Assigns each finding of a run to an existing bug or doubt, or to a new one. */
   enter(line: FailureLine, night: NightRecord): void {
     const { doubted } = line;
     if (doubted)
@@ -178,7 +178,7 @@ export class LedgerWriter {
       addExample(bug, sighting, this.#name);
     }
     this.#shown.set(seedKey(line), [...new Set([...shown.keys(), ...earlier])]);
-    // A trigger decides about all failures after the one from which it was taken.
+    // A trigger applies to all failures after the one that it was derived from.
     const isBegun = (study: Study) =>
       study.reproducers.some(({ trigger }) => trigger) &&
       (seedKey(study) === seedKey(line) || study.reproducers.at(-1)?.id === line.scenario);
@@ -195,7 +195,7 @@ export class LedgerWriter {
     return [...this.#bugs, ...this.#doubts].map(findPrerequisites);
   }
 
-  /** The ledger with all runs of tonight so far. Later runs change its bugs. */
+  /** The ledger with all of tonight's runs so far. Entering further runs mutates its bugs. */
   read(stored: StoredNight): Ledger {
     const { night } = stored;
     const before = this.#before;
@@ -225,8 +225,8 @@ export class LedgerWriter {
   }
 
   /**
-   * A search of tonight may find that another bug has taken its place, which decides about all
-   * failures of the night.
+   * Prepares a bug for tonight. One of tonight's searches may have found that another bug replaced
+   * it, which affects how all failures of the night are filed.
    */
   #open({ awaitsVersion, ...stored }: Bug, { studies, version }: NightRecord): OpenBug {
     const bug: OpenBug = { ...stored };
@@ -297,15 +297,15 @@ export class LedgerWriter {
       doubt = { ...makeBug(this.#findFreeId(), name, sighting), doubt: found.doubt };
       this.#doubts.push(doubt);
     }
-    // A key must not settle another doubt that has the same name.
+    // The `quorum` key must not dismiss a different doubt that has the same name.
     if (isAboutQuorum(doubt.doubt)) doubt.doubt = found.doubt;
     learnDoubt(doubt, sighting, facts);
     addExample(doubt, sighting, this.#name);
   }
 
   /**
-   * @param line a failure of the scenarios of those studies, which stands in for a run of an
-   *   earlier night
+   * @param line a failure of one of these studies' scenarios. It stands in for the studied run if
+   *   that is from an earlier night
    */
   #enterStudies(night: NightRecord, isDue: (study: Study) => boolean, line?: FailureLine): void {
     for (const [at, study] of night.studies.entries()) {
@@ -318,7 +318,8 @@ export class LedgerWriter {
 
   #enterStudy(study: Study, shown: readonly OpenBug[], { version }: NightRecord): void {
     const { bug: name, simplest, reproducers } = study;
-    // Its run may now count for another bug, because the named one is over, or among merged shards.
+    // The studied run may now count for another bug, because the named bug is fixed or replaced, or
+    // because shards were merged.
     const named = name === undefined ? undefined : findNamedBug(this.#bugs, name);
     const isSuccessor = ({ resembles, group }: Bug) =>
       resembles !== undefined || (named?.isOver && group !== undefined && group === named.group);
@@ -411,7 +412,9 @@ export class LedgerWriter {
   }
 }
 
-/** Adds the random runs of a night in which a doubt has shown. Only such nights give its rate. */
+/**
+ * Adds the random runs of a night in which a doubt occurred. Only such nights count for its rate.
+ */
 function withRuns(stored: Bug, { version, counts }: NightRecord): Bug {
   const doubt: OpenBug = { ...stored };
   const { samples, reproducers } = gatherRuns({ ...doubt, samples: [] }, { [version]: counts });
@@ -422,8 +425,8 @@ function withRuns(stored: Bug, { version, counts }: NightRecord): Bug {
 }
 
 /**
- * The versions on which the first nights after its last sighting have called a bug fixed, and its
- * passes say so too.
+ * The versions on which a bug was reported as fixed in the first nights after it was last seen, if
+ * its passing runs confirm that.
  */
 function listFixedVersions(bug: Bug, ledger: Ledger): readonly string[] {
   const isFixed = (night: NightEntry) =>

@@ -1,11 +1,11 @@
 import type { Ancestry, FindAncestry } from '../../base/commit.ts';
 import { type Ledger, type NightEntry, pickVersion, type Version } from '../records.ts';
 
-/** A night or a call of `repeat` has tested a version. */
+/** A test of one version, by a night or by a call of `repeat`. */
 export interface VersionVisit extends Version {
-  /** Counts the visits in the order of time. */
+  /** The position of this visit in chronological order. */
   readonly at: number;
-  /** Its commit, if Git has that. Changes that were not committed come on top of it. */
+  /** The commit, if Git knows it. The tested code may also have had uncommitted changes. */
   readonly base: string | null;
   /** Missing for `repeat`. */
   readonly night?: NightEntry;
@@ -17,14 +17,14 @@ export function getCleanCommit({ commit }: Pick<Version, 'commit'>): string | nu
 }
 
 /**
- * Which tested versions lead to the current one. Git decides that. What Git does not know is placed
- * by the order of nights.
+ * Which tested versions are ancestors of the current one, according to Git. Versions that Git does
+ * not know are ordered by their nights.
  */
 export class Lineage {
   readonly current: VersionVisit;
-  /** All that were ever made, oldest first. */
+  /** All visits, oldest first. */
   readonly visits: readonly VersionVisit[];
-  /** Those that may lead to the current one, oldest first. */
+  /** The visits that may be ancestors of the current one, oldest first. */
   readonly line: readonly VersionVisit[];
   readonly #ancestry: Ancestry | null;
 
@@ -41,7 +41,7 @@ export class Lineage {
       const { night } = tested;
       const base = getBase(tested);
       const isKnown = base !== null && ancestry?.has(base) === true;
-      // Like a tree with changes, a rewritten commit is only close to the one that stands for it.
+      // A rewritten commit only approximates its replacement, so it is marked like a dirty tree.
       const commit = isKnown && ancestry?.isRewritten(base) ? `${base}+` : tested.commit;
       return {
         ...pickVersion(tested),
@@ -70,16 +70,16 @@ export class Lineage {
   }
 
   /**
-   * The commit that may be named for a visit: it exists, as far as is known, and its tree was
-   * clean.
+   * The commit to show for a visit; null if the commit is known to be gone, or its tree had
+   * uncommitted changes.
    */
   nameCommit(visit: VersionVisit): string | null {
     return this.hasGit && visit.base === null ? null : getCleanCommit(visit);
   }
 
   /**
-   * Whether the code of a visit went on into later versions. Otherwise its runs speak only for
-   * itself.
+   * Whether later versions inherited the code of a visit. If not, its runs count only for its own
+   * version.
    */
   isInherited(visit: VersionVisit): boolean {
     return !this.hasGit || this.nameCommit(visit) !== null;

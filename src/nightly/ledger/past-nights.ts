@@ -10,7 +10,7 @@ import { identifyStore, isNightOf, type StoreIdentity, wasNightOf } from '../sto
 import { recoverFailures, recoverNight } from './damaged-nights.ts';
 import { EMPTY_LEDGER, enterNight } from './ledger-writer.ts';
 
-/** For so long after its budget, an unfinished night on another machine may still be going on. */
+/** An unfinished night on another machine may still be running for this long after its budget. */
 const MAX_OVERTIME_MS = 24 * 3_600_000;
 
 /** All that the nights of a store know. */
@@ -20,7 +20,7 @@ export interface PastNights {
   /** The ledger before that night, and after it. */
   readonly before: Ledger;
   readonly ledger: Ledger;
-  /** The damaged files for which other records have made up. */
+  /** The damaged files whose contents were recovered from other records. */
   readonly recovered: readonly string[];
 }
 
@@ -36,7 +36,8 @@ export interface StoredPastNights extends PastNights {
 /** What the nights of a store know. Shards count only after they were merged. */
 export function readPastNights(results: string, store: StoreIdentity): StoredPastNights {
   const own = addUp(selectNights(results, (stored) => isNightOf(store, stored)));
-  // The store may have come from another place, or may have been there since its last night.
+  // The store may have been moved here, or may have been tested elsewhere since its last night
+  // here.
   const isElsewhere = (stored: StoredNight) =>
     wasNightOf(store, stored) && !isNightOf(store, stored);
   if (own.last === null) return addUp(selectNights(results, isElsewhere));
@@ -47,7 +48,7 @@ export function readPastNights(results: string, store: StoreIdentity): StoredPas
   return continues(moved, own) ? moved : own;
 }
 
-/** Whether some nights have taken over the ledger of others. */
+/** Whether the nights in `later` have taken over the ledger of the other nights. */
 function continues(later: PastNights, { last }: PastNights): boolean {
   const name = basename(last?.folder ?? '');
   return (
@@ -55,7 +56,7 @@ function continues(later: PastNights, { last }: PastNights): boolean {
   );
 }
 
-/** The same for each store that has nights in a results folder. */
+/** Like `readPastNights`, for each store that has nights in a results folder. */
 export function readAllPastNights(results: string): readonly StoredPastNights[] {
   const nights = listNightFolders(results).flatMap((folder) => readAnyNight(folder) ?? []);
   const named = nights.filter(({ night }) => night.system !== '');
@@ -72,8 +73,8 @@ function readAnyNight(folder: string): StoredNight | null {
 }
 
 /**
- * Reads nights from the latest one back, until one has a ledger that counts all of the others
- * whole. Oldest first.
+ * Reads nights backwards from the latest, until one has a ledger that fully includes all earlier
+ * nights. Returns them oldest first.
  */
 function selectNights(
   results: string,
@@ -81,7 +82,7 @@ function selectNights(
 ): readonly StoredNight[] {
   let own: StoredNight[] = [];
   let hasOtherStore = false;
-  /** The earliest night so far that has a ledger, and those that it has counted unfinished. */
+  /** The earliest night so far that has a ledger, and the unfinished nights in that ledger. */
   let start: NightRecord | undefined;
   let awaited: readonly string[] = [];
   for (const folder of listNightFolders(results).toReversed()) {
@@ -103,7 +104,7 @@ function selectNights(
       awaited = listAwaited(results, night.ledger);
     }
   }
-  // Nobody knows which store has had the failures of a night without a name.
+  // If the folder has several stores, the failures of a night without a name may belong to any.
   own = own.map((stored, at) => {
     const { night, failures } = stored;
     if (night.system !== '') return stored;
@@ -120,8 +121,8 @@ function selectNights(
 }
 
 /**
- * The folders of the nights that a ledger has counted while they may have been going on, oldest
- * first. Each still has its own ledger, so all from there on can be counted again.
+ * The folder names of the nights that may still have been running when a ledger counted them,
+ * oldest first. Each still has its own ledger, so all nights from there on can be counted again.
  */
 function listAwaited(results: string, { nights }: Ledger): readonly string[] {
   const read = ({ name }: (typeof nights)[number]) => readNightFolder(join(results, name))?.night;
@@ -178,9 +179,8 @@ export function findLatestVersion({ ledger: { nights } }: PastNights): Version |
 }
 
 /**
- * The same for a claim or a bug that the last night has skipped: the last night that has tested it,
- * and the version of that night or of a later `repeat`. Undefined if it was not skipped, or never
- * tested.
+ * For a claim or a bug that the last night skipped: the last night that tested it, and the version
+ * of that night or of a later `repeat`. Undefined if it was not skipped, or was never tested.
  */
 export function findLastTest(
   { nights }: Ledger,
@@ -198,7 +198,7 @@ export function isGoingOn({ night }: StoredNight): boolean {
   return night.endedAt === null && isRunning(night.harness) === true;
 }
 
-/** The same for any machine or container, as far as is known at some time. */
+/** Whether a night may still be running at the time `at`, on any machine or in any container. */
 function mayBeGoingOn({ night, damage }: StoredNight, at: string): boolean {
   const ageMs = Date.parse(at) - Date.parse(night.startedAt);
   const isDue = ageMs < night.budgetMs + MAX_OVERTIME_MS;
@@ -210,8 +210,8 @@ function hasLedger(night: NightRecord): night is NightRecord & { readonly ledger
 }
 
 /**
- * Saves a new night with the ledger so far. The night before it keeps its ledger as a spare, and
- * earlier ones lose theirs once no night may be going on.
+ * Saves a new night with the ledger so far. The previous night keeps its ledger as a spare, and the
+ * ledgers of earlier nights are removed once no other night can still be running.
  *
  * @throws HarnessError if the new night cannot be written
  */
