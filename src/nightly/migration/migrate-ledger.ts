@@ -57,7 +57,7 @@ function carryBugsOver({ bugs, nights }: Pick<Ledger, 'bugs' | 'nights'>): reado
   return nights.at(-1)?.format === 2 ? bugs.map((bug) => ({ ...bug, awaitsVersion: true })) : bugs;
 }
 
-/** Adds which bugs the last night has left pending, if it has not recorded that. */
+/** Adds the bugs that the last night left pending, if the night did not record them. */
 function addPending(ledger: Ledger, night: StoredNight['night']): Ledger {
   const entry = ledger.nights.at(-1);
   if (night.bugs !== undefined || night.endedAt === null || entry === undefined) return ledger;
@@ -66,8 +66,9 @@ function addPending(ledger: Ledger, night: StoredNight['night']): Ledger {
 }
 
 /**
- * Today's rules ask for other passes. So a fixed bug gets the versions on which it was fixed, and
- * outside the simulator the scenarios of the others begin again. Quiet nights count from here on.
+ * The current rules require different passes. So a fixed bug records the versions on which it was
+ * fixed, and outside the simulator the scenario passes of other bugs are reset. Quiet nights count
+ * from here on.
  */
 function upgrade(older: OlderLedger): Ledger {
   const ledger = {
@@ -105,7 +106,7 @@ function upgrade(older: OlderLedger): Ledger {
   };
 }
 
-/** Whether these are passes of a real scenario that have not verified a fix. */
+/** Whether these are passes of a scenario outside the simulator that have not verified a fix. */
 function isUnsettled(bug: Bug, count: RunCount, version: string): boolean {
   const reproducer = bug.reproducers.find(({ id }) => id === count.reproducer);
   const isReal = reproducer && isScenario(reproducer) && !getTraits(reproducer).isRepeatable;

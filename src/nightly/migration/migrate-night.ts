@@ -20,8 +20,7 @@ import { addCounts, recoveryProblemsIn, runsIn } from '../tally.ts';
 import type { OlderNight, OlderSimplest } from './older-records.ts';
 
 /**
- * Gives a night of an older format today's fields besides its own, in memory. Null if no version
- * has written it.
+ * Adds the current fields to a night of an older format, in memory. Null if the format is unknown.
  */
 export function migrateNight(stored: StoredNight): StoredNight | null {
   const { folder, repeats } = stored;
@@ -38,7 +37,9 @@ export function migrateNight(stored: StoredNight): StoredNight | null {
   };
 }
 
-/** A night of any format as one of today, whose failures are filed by today's rules. */
+/**
+ * Converts a night of any format to the current one, so that the current rules file its failures.
+ */
 export function upgradeNight(stored: StoredNight): StoredNight {
   if (stored.night.format === NIGHT_FORMAT) return stored;
   const older: OlderNight = stored.night;
@@ -48,7 +49,8 @@ export function upgradeNight(stored: StoredNight): StoredNight {
 }
 
 /**
- * A trigger has belonged to the simplest run of a bug or a study, and now belongs to its scenario.
+ * Older formats stored a trigger with the minimal run of a bug or a study. It now belongs to the
+ * scenario.
  */
 export function moveTrigger<T extends Pick<Bug, 'simplest' | 'reproducers'>>(owner: T): T {
   if (owner.simplest === undefined) return owner;
@@ -102,19 +104,19 @@ function completeNight(
 }
 
 /**
- * How each version of the bundled store begins. Early nights recorded nothing else that tells it
- * from other stores.
+ * The prefix of every version of the bundled store. Early nights recorded nothing else that
+ * distinguishes it from other stores.
  */
 const BUNDLED_VERSION = 'splitbrain-node:';
 
 const QUOTING = ['sentence', 'summary', 'command'];
 
 /**
- * A reviver for `night.json`. Early versions recorded the names of claims with their line breaks,
- * only rules as what a pass lacked, and no summaries.
+ * A reviver for `night.json`. Early versions kept line breaks in the names of claims, recorded only
+ * rules as the features that a pass lacked, and had no summaries.
  */
 export function migrateValue(key: string, value: unknown): unknown {
-  // Older versions have not masked what programs print, and each night hands its examples on.
+  // Older versions did not mask the output of programs, and each night passes its examples on.
   if (typeof value === 'string' && QUOTING.includes(key)) return maskOwnText(value);
   if (typeof value !== 'object' || value === null)
     return key === 'claim' && typeof value === 'string' ? nameOnOneLine(value) : value;

@@ -10,9 +10,10 @@ import { addDoubts } from './older-doubts.ts';
 import type { OlderDoubt } from './older-records.ts';
 
 /**
- * The nights of a store as they count, in memory.
+ * The nights of a store as they should be counted. The files are not changed.
  *
- * @param nights oldest first: those from the ledger of the current format on, or else all
+ * @param nights oldest first, starting at the night with a ledger in the current format, or all
+ *   nights if there is none
  */
 export function reconcileVersions(nights: readonly StoredNight[]): readonly StoredNight[] {
   const [first, ...later] = nights;
@@ -29,8 +30,8 @@ function isCounted({ night }: StoredNight, startedAt: string): boolean {
 }
 
 /**
- * A version that cannot read the ledger begins another one. The failures of its nights count. Their
- * passes settle no bug or doubt, because it did not know what a run needs to show those.
+ * A version that cannot read the ledger starts a new one. The failures of its nights count, but
+ * their passes settle no bug or doubt, because that version did not know their prerequisites.
  */
 function adopt(stored: StoredNight, number: number): StoredNight {
   if (stored.night.format === NIGHT_FORMAT)
@@ -42,7 +43,8 @@ function adopt(stored: StoredNight, number: number): StoredNight {
 }
 
 /**
- * Early versions of format 3 drop these fields from a ledger. The nights still have their facts.
+ * Early versions of format 3 dropped `doubts` and `tested` from a ledger, so they are rebuilt from
+ * the nights.
  */
 function restoreDoubts(stored: StoredNight, all: readonly StoredNight[]): StoredNight {
   const { ledger, number } = stored.night;

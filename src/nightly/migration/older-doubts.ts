@@ -1,6 +1,6 @@
 /**
- * Follows the doubts of older nights by their own rule, so that the update neither opens nor closes
- * one.
+ * Tracks the doubts of older nights by the rules of their time, so that updating splitbrain neither
+ * opens nor closes a doubt.
  */
 import { basename } from 'node:path';
 import {
@@ -23,7 +23,7 @@ import type { OlderDoubt } from './older-records.ts';
 /**
  * The doubts after a night. Passes count from the night after the one in which a doubt last showed.
  *
- * @param bugs one that shows on this version takes over the doubt with its symptom
+ * @param bugs a bug that occurs on this version replaces the doubt with the same symptom
  */
 export function addDoubts(
   known: readonly OlderDoubt[],
@@ -107,8 +107,8 @@ function isAbout(
 }
 
 /**
- * It took as many passes as its rate asked for, at least five, and ten tries of a scenario that had
- * shown it.
+ * Dismissing a doubt took as many passes as its rate required, but at least five. A scenario that
+ * had reproduced the doubt also had to run ten times.
  */
 function wasDismissed(doubt: OlderDoubt): boolean {
   const needed = Math.max(5, countRunsToRuleOut(doubt, 0.99));

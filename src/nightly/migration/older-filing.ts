@@ -1,7 +1,7 @@
 /**
- * Files the failures of older nights as they did, so that their bugs keep their names and stay
- * apart. Some have recorded only the key of a run's first finding (format 2), or only its symptom.
- * All have told any bugs apart by their triggers.
+ * Files the failures of older nights by the rules of their time, so that their bugs keep their
+ * names and stay separate. Some nights recorded only the key of a run's first finding (format 2),
+ * or only its symptom. All of them used triggers to distinguish bugs, whether listed or not.
  */
 
 import { FAILED_RESTART, findRecoveryProblem, UNCAUGHT } from '../../run/findings/finding.ts';
@@ -82,7 +82,7 @@ function addRetiredCounts(bug: OpenOlderBug, { line, night }: Sighting): void {
   addSample(bug, sample);
 }
 
-/** Whether only its first finding was recorded. */
+/** Whether only the first finding of a run was recorded. Such runs, nights and bugs are "terse". */
 function isTerse({ facts }: FailureTraits): boolean {
   return facts?.symptoms === undefined;
 }
@@ -159,8 +159,8 @@ function isUpgradedOn(bug: OlderBug, version: Bug['firstOn']): boolean {
 }
 
 /**
- * Older versions gave one symptom to all crashes through a logger. Such a bug keeps its name, but
- * only for the crashes that it has stored. So it gets their symptoms of today besides.
+ * Older versions gave all crashes through a logger the same symptom. Such a bug keeps its name, but
+ * only for the crashes that it has stored, so the current symptoms of those crashes are added.
  */
 export function renameCrashes({ symptoms, examples }: Bug): readonly Symptom[] {
   const renamed = examples
@@ -179,7 +179,9 @@ function listUnique(symptoms: readonly Symptom[]): readonly Symptom[] {
   return [...new Map(plain.map((symptom) => [formatSymptom(symptom), symptom])).values()];
 }
 
-/** In a terse night, the runs of bugs with a name come first. Others may join those. */
+/**
+ * In a terse night, runs whose bug has a name come first, so that other runs can join those bugs.
+ */
 export function orderFailures(
   lines: readonly FailureLine[],
   night: NightRecord,
@@ -197,7 +199,7 @@ function learnTerseSymptom(bug: OpenOlderBug, { line, found, night }: Sighting):
   bug.olderSymptoms = listUnique([...(bug.olderSymptoms ?? []), line.facts.symptom]);
   const name = findListedName(line, night);
   if (name === undefined || name === bug.name) return;
-  // Such a night has given a symptom that came back a name with a number.
+  // Terse nights added a number to the name of a symptom that came back.
   const isRenamed = !bug.aliases.includes(name) && isCalled(bug, name);
   bug.aliases = [...new Set([...bug.aliases, isRenamed ? bug.name : name])];
   if (isRenamed) bug.name = name;
@@ -208,7 +210,7 @@ function listNames({ claims = [] }: Sighting['night']): readonly string[] {
   return claims.flatMap(({ bugs = [] }) => bugs);
 }
 
-/** What such a night called the bug of a run. Undefined if it has not listed one. */
+/** The name that a terse night gave the bug of a run. Undefined if the night listed none. */
 function findListedName(
   { facts, what }: FailureTraits,
   night: Sighting['night'],
@@ -220,7 +222,7 @@ function findListedName(
     : listed.findLast((listedName) => omitNumber(listedName) === name);
 }
 
-/** Such a night listed no bug for a wrong answer that it took for a rare form of another one. */
+/** A terse night listed no bug for a wrong answer that it treated as a rare form of another bug. */
 function findHost(bugs: readonly OpenBug[], { line, night }: Sighting): OpenBug | undefined {
   const listed = listNames(night);
   const isRefuting = line.facts !== undefined && findRecoveryProblem(line.what) === null;

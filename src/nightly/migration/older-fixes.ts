@@ -1,6 +1,4 @@
-/**
- * Tells by the rules of older versions whether a bug was fixed, where no night has recorded that.
- */
+/** Decides by the rules of older versions whether a bug was fixed, if no night recorded that. */
 import { getTraits } from '../../contract/runtime.ts';
 import { assessBug } from '../bugs/bug-status.ts';
 import { type BugEvidence, count, countExposure } from '../bugs/evidence.ts';
@@ -13,7 +11,7 @@ import type { OlderSample } from './older-records.ts';
 /** The exponents for a probability of 99 % and of 95 %. */
 const [CERTAIN, LIKELY] = [Math.log(100), Math.log(20)];
 
-/** So many runs had to pass, with so much time and so many rounds in all. */
+/** How many runs had to pass, and their total time and number of rounds. */
 interface Needed {
   readonly runs: number;
   readonly timeMs?: number;
@@ -21,8 +19,8 @@ interface Needed {
 }
 
 /**
- * One reproducer that had failed on the latest version was enough. Random runs had to agree with a
- * scenario.
+ * Passing runs of one reproducer that had failed on the latest version were enough. If that
+ * reproducer was a scenario, random runs had to confirm the result.
  */
 export function wasFixedOn(version: Version, bug: Bug, ledger: Ledger): boolean {
   const { evidence, state } = assessBug(bug, ledger, new Lineage(ledger, version));
@@ -78,8 +76,8 @@ function findAgreement(evidence: BugEvidence, claim: Reproducer): Needed {
 }
 
 /**
- * The tries that show a bug with the lowest rate that its failures allow, or half of the measured
- * one.
+ * The number of tries needed to show a bug, assuming the lowest rate that its failures allow or
+ * half the measured rate, whichever is lower.
  */
 function countCautiously(rate: FailureRate): number {
   const cautious = Math.min(findLowestRate(rate), rate.failed / rate.runs / 2);

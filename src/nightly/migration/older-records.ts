@@ -26,12 +26,12 @@ export interface OlderLedger extends Omit<Ledger, 'doubts'> {
 }
 
 export interface OlderBug extends Bug {
-  /** With their details, if a night has recorded only the first finding of its runs. */
+  /** The symptoms with their details, if a night recorded only the first finding of each run. */
   readonly olderSymptoms?: readonly Symptom[];
   /** For such a bug: the first version on which all findings of its runs were recorded. */
   readonly upgradedOn?: string;
   readonly symptomFaults?: unknown;
-  /** Only while a night is filed: its last run that was counted. */
+  /** The bug's last run that was counted. Only set while a night is being filed. */
   readonly lastCounted?: string;
 }
 

@@ -1,4 +1,4 @@
-/** What stored lines of `repeat` may have besides. Only the migration reads it. */
+/** Extra fields that stored lines of `repeat` may have. Only the migration reads them. */
 export interface RetiredCounts {
   /** Only up to format 4: the time that the failed runs had left. */
   readonly unusedMs?: number;
