@@ -26,7 +26,8 @@ import type { Bug, Example, Ledger } from '../records.ts';
 import type { AssessedBug, AssessedDoubt, StoreDeclarations } from '../state/night-state.ts';
 
 /**
- * With fewer failures, a good commit needs so many runs that a bisection first measures the rate.
+ * With fewer failures, a good commit would need too many runs, so a bisection first measures the
+ * rate.
  */
 const MIN_FAILED = 3;
 
@@ -141,7 +142,7 @@ function formatCommands(
   };
 }
 
-/** That of its first example, or else of its simplest run. */
+/** The diagnosis of a bug's first example, or else of its minimal run. */
 function findDiagnosis({ examples, simplest }: Bug, last: StoredNight) {
   const [{ run, night, what }] = examples as [Example];
   const runs = [run && `${night}/${run}`, simplest?.run].filter((path) => typeof path === 'string');
@@ -187,8 +188,8 @@ function describeWait({ passed, quietNights }: QuietWait) {
 }
 
 /**
- * Whether the last finished night that leads to this one has listed the bug, and it has not been
- * away since.
+ * Whether the last finished night in this lineage listed the bug, and the bug has not disappeared
+ * and returned since.
  */
 function wasReported({ bug: { id, returnedIn }, lineage }: AssessedBug, ledger: Ledger): boolean {
   const isEarlier = ({ night }: Lineage['current']) =>
@@ -200,7 +201,9 @@ function wasReported({ bug: { id, returnedIn }, lineage }: AssessedBug, ledger: 
   return earlier?.night?.pending?.includes(id) === true && !hasReturned;
 }
 
-/** In usual runs. A rate that has jumped may be a second mistake with the same symptom. */
+/**
+ * The failure rate in usual runs. A sudden rise may indicate a second bug with the same symptom.
+ */
 function measureRates({ evidence }: BugStatus): Pick<BugRow, 'rate' | 'rateHere'> {
   const usual = evidence.reproducers.filter(({ source }) => source === 'claim');
   const measure = (versions: readonly string[]) =>

@@ -9,7 +9,7 @@ import { listMissing } from '../../run/findings/coverage.ts';
 import type { AssessedClaim, NightState } from '../state/night-state.ts';
 import { runsIn } from '../tally.ts';
 
-/** Only the runs of claims that should hold count, and those of all nights on this version. */
+/** Counts only the runs of claims that should hold, from all nights on this version. */
 export function listCoverage({ claims, current: { night } }: NightState): NightPage['coverage'] {
   const promises = claims.filter(({ claim }) => claim.expect === 'linearizable');
   const kinds = sortKinds([

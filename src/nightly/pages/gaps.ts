@@ -1,4 +1,4 @@
-/** Words what the nights of a store have lost. */
+/** Describes the records that the nights of a store have lost. */
 import { dirname, join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';

@@ -5,8 +5,8 @@ import { describeQuiet } from '../../report/night/tally.ts';
 import { type JunitCase, junitXml } from '../../run/findings/junit.ts';
 
 /**
- * A night as JUnit XML, for CI systems: a case for each bug, for each claim, and for the night
- * itself. What is neither verified nor a reason to act is skipped, and so is all that was not
+ * A night as JUnit XML, for CI systems: one test case for each bug, for each claim, and for the
+ * night itself. A case is skipped if it is unverified but needs no action, or if it was not
  * checked.
  */
 export function formatNightJunit(page: NightPage): string {

@@ -28,13 +28,13 @@ export interface ListedNight {
   /** Missing if the night has stored none. */
   readonly headline: string | undefined;
   /**
-   * The claims of the store, with links relative to the night's page. None for a shard, which has a
-   * part of the evidence.
+   * The claims of the store, with links relative to the night's page. Empty for a shard, because a
+   * shard has only part of the evidence.
    */
   readonly claims: readonly ClaimRow[];
   /** Missing if its record has lost them. */
   readonly bugs: readonly ListedBug[] | undefined;
-  /** Whether its bugs and claims are those of changed code, which `repeat` has tested since. */
+  /** Whether `bugs` and `claims` describe changed code that `repeat` tested after the night. */
   readonly hasLaterVersion: boolean;
   readonly isShard: boolean;
   /** False if it is going on, was killed, or its record is damaged. */

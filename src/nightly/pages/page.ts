@@ -42,7 +42,7 @@ import { describeGaps, describeLosses } from './gaps.ts';
 import { formatNightJunit } from './junit.ts';
 import { describeStore, makeRows } from './store-rows.ts';
 
-/** A page shows so many runs, and so many earlier fixes. */
+/** The maximum numbers of runs and of earlier fixes that a page shows. */
 const MAX_RUNS = 1000;
 const MAX_FIXED = 10;
 
@@ -252,7 +252,8 @@ function listTrend(
 }
 
 /**
- * What `repeat` has found out about each bug, if it has last tested another version than the night.
+ * What `repeat` found out about each bug, if the last version that it tested differs from the
+ * night's.
  */
 function describeLater(
   pastNights: NightsWithLast,
@@ -284,9 +285,7 @@ function selectRuns(lines: readonly RunLine[], folder: string): readonly RunRow[
     }));
 }
 
-/**
- * How many runs of claims a night has made, and how many of those with a promise had a violation.
- */
+/** How many runs a night made for claims that should hold, and how many of them had a violation. */
 function countRuns({ night }: StoredNight, promised: readonly Tally[], lines: readonly RunLine[]) {
   return {
     hasRun: lines.length + night.tallies.length + night.counts.length + night.seeds > 0,

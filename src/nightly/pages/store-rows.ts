@@ -25,7 +25,7 @@ import type {
 import { countRefutations, runsIn } from '../tally.ts';
 import { makeBugRow, makeDoubtRow, sortBugRows } from './bug-rows.ts';
 
-/** A page shows the states of a claim after so many nights. */
+/** A page shows the state of a claim for this many recent nights. */
 const MAX_NIGHTS = 30;
 
 /** The user's claims, and all bugs and doubts, also the fixed ones. */
@@ -39,7 +39,7 @@ interface StoreRows {
 interface RowSource extends PastNights, Pick<StoreDeclarations, 'target' | 'formatClassic'> {
   /** The folder from which links start. */
   readonly from: string;
-  /** Whether the state is that of the last night, so that it replaces what that night has stored. */
+  /** Whether the state belongs to the last night, and so replaces what that night stored. */
   readonly isOfLastNight: boolean;
 }
 
@@ -47,7 +47,7 @@ interface RowSource extends PastNights, Pick<StoreDeclarations, 'target' | 'form
  * The rows of a whole store.
  *
  * @param from the folder from which links start
- * @param version that for which claims and bugs are judged. Default: that of the last night
+ * @param version the version on which claims and bugs are judged. Default: the last night's
  */
 export function describeStore(
   pastNights: PastNights,

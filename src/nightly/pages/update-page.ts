@@ -19,10 +19,10 @@ export function updatePage(results: string, store: StoreIdentity & StoreDeclarat
     saveNight(last.folder, { ...saved, ...recordLatest(pastNights, store), revised });
 }
 
-/** A bug that was listed after the night is not known on its page. */
+/** A bug that was added to `knownBugs` after the night does not count as known on its page. */
 function rewritePage(pastNights: NightsWithLast, store: StoreDeclarations): NightRecord['revised'] {
   const { night } = pastNights.last;
-  // In a record without `failure`, any error may have been one of the night itself.
+  // If the record lacks `failure`, any error may have been a failure of the night itself.
   const { known, onlyClaim, failure = night.verdict === 'error' ? night.summary : null } = night;
   if (onlyClaim !== undefined && !store.claims.some(({ name }) => name === onlyClaim)) return;
   const knownBugs = new Map(
