@@ -1,4 +1,4 @@
-/** The goals of `repeat`: three of a night's kinds, for a single bug. */
+/** The goals of `repeat`: three of a night's kinds of goal, applied to a single bug. */
 import { type BugEvidence, count } from '../bugs/evidence.ts';
 import {
   type FixProof,
@@ -13,15 +13,15 @@ import type { Job, NextJob, Reproducer } from '../records.ts';
 import type { Goal } from '../state/night-state.ts';
 
 /**
- * Without a scenario or a rate, no number of runs verifies a fix. So many look whether the failure
- * is still there.
+ * Without a scenario or a rate, no number of runs verifies a fix. This many runs then check whether
+ * the failure still occurs.
  */
 const RUNS_WITHOUT_PROOF = 20;
 
 /** What `repeat` knows about its bug so far. */
 interface RepeatFacts {
   readonly name: string;
-  /** With the runs of this command. */
+  /** Includes the runs of this command. */
   readonly evidence: BugEvidence;
   /** The old seeds that have not run yet. */
   readonly replays: readonly Job[];
@@ -33,11 +33,13 @@ interface RepeatFacts {
   readonly hasObstacles: boolean;
   /** Whether a run has failed in a way that may be the same mistake in another form. */
   readonly hasUnknownFailure: boolean;
-  /** A stop may have come before the old seeds had run. */
+  /** Whether the command was stopped, possibly before the old seeds had run. */
   readonly isStopped: boolean;
 }
 
-/** The most urgent first. The bug is fixed if it has not shown, and no goal blocks that. */
+/**
+ * The most urgent goal first. The bug is fixed if it has not occurred and no goal blocks a pass.
+ */
 export function listRepeatGoals(facts: RepeatFacts): readonly Goal<null>[] {
   const { evidence, replays, hasShown } = facts;
   const { state, proof } = judgeBug(evidence);
@@ -79,7 +81,7 @@ function chooseProofRun(
 ): Reproducer | null {
   if (proof === null) return runs < RUNS_WITHOUT_PROOF ? findLeastTried(evidence) : null;
   if (!isOpen) return findMissingRun(evidence, proof);
-  // The store is the same, so the bug will show. A fix is out of the question.
+  // The store is unchanged, so it still has the bug, and no run can verify a fix.
   return runs < proof.needed ? proof.reproducer : null;
 }
 

@@ -45,12 +45,12 @@ export interface RepeatRequest extends RunnerRequest {
   readonly subject: RepeatSubject;
   readonly claims: readonly Claim[];
   /**
-   * Gets the run that reproduces it, and the first that fails in each other way. Outside the
-   * simulator, it gets more.
+   * The folder for the run that reproduces the failure, and for the first run that fails in each
+   * other way. Outside the simulator, more runs are kept.
    */
   readonly results: string;
   readonly budgetMs: number;
-  /** For how long its rate may be measured once it has shown. */
+  /** How long the failure rate may be measured once the failure has occurred. */
   readonly measureMs: number;
   readonly onProgress: (outcome: RepeatOutcome) => void;
   /** Called if not even one run fits into the budget, with the time that it will take anyway. */
@@ -63,18 +63,19 @@ export interface RepeatOutcome extends Pick<RepeatSubject, 'changedSettings'> {
   /** Whether this version of the store is known to have the bug. */
   readonly isUnchanged: boolean;
   /**
-   * Whether more runs would prove nothing, because another failure stops them all, or is a new one.
+   * Whether more runs would prove nothing, because another failure stops them all, or because an
+   * unknown failure has occurred.
    */
   readonly isBlocked: boolean;
   /** The features that the bug needs and runs cannot have, each with the reason. */
   readonly obstacles: Readonly<Record<string, string>>;
   /** Whether it has failures that its scenarios cannot explain. */
   readonly hasUnexplained: boolean;
-  /** With earlier measurements. Null if no number of passes verifies a fix. */
+  /** Includes earlier measurements. Null if no number of passes verifies a fix. */
   readonly proof: FixProof | null;
   /**
-   * That of the proof, or else of the runs that have failed most often. Null if none has failed
-   * with a fresh seed.
+   * The rate of the proof, or else of the reproducer that failed most often. Null if no run has
+   * failed with a fresh seed.
    */
   readonly rate: (FailureRate & Pick<Reproducer, 'source'>) | null;
   /** All runs, also those of old seeds. */
@@ -90,8 +91,8 @@ export interface RepeatOutcome extends Pick<RepeatSubject, 'changedSettings'> {
 }
 
 /**
- * Repeats the seeds of a failure, and then gives it fresh ones: until it shows, until so many have
- * passed that it is fixed, or until the time is over. It is a night that has only the goals of this bug.
+ * Replays the seeds of a failure and then tries fresh seeds, until the failure occurs, enough runs
+ * have passed to verify a fix, or the time is up. This is a night with only the goals of one bug.
  */
 export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutcome> {
   const { subject, claims, systems, results, budgetMs } = request;
@@ -129,8 +130,8 @@ class BugScope implements NightScope {
   #runs = 0;
   #hasBegun = false;
   /**
-   * The other known bugs that its runs have shown, and the faults before the failures of the user's
-   * scenario.
+   * The other known bugs that the runs have shown, and the faults that preceded the failures of the
+   * user's scenario.
    */
   readonly #otherBugs = new Set<string>();
   #ownFaults: Prerequisites = {};
@@ -245,8 +246,8 @@ class BugScope implements NightScope {
       this.#ownFaults = narrowPrerequisites(this.#ownFaults, result.facts);
     if (isShown && reproducer?.source === 'claim' && result.facts)
       this.#failedAfter.push(result.facts.faults);
-    // Where no seed repeats a run, a replay is a fresh run too. But chains that have failed before
-    // would raise the rate of random runs.
+    // Where a seed does not reproduce a run, a replay counts as a fresh run. The exception is a
+    // failed replay of chains that have failed before, which would inflate the rate of random runs.
     const isFresh =
       reproducer &&
       !getTraits(reproducer).isRepeatable &&
@@ -267,7 +268,7 @@ class BugScope implements NightScope {
     onProgress(this.conclude());
   }
 
-  /** Runs in real time are dear, so each pass counts for all bugs that such runs have shown. */
+  /** Runs in real time are expensive, so a pass counts for every bug with the same reproducer. */
   #share(reproducer: Reproducer, result: RunResult): void {
     for (const { name, evidence } of this.#request.subject.companions ?? []) {
       if (!evidence.reproducers.some(({ id }) => id === reproducer.id)) continue;

@@ -37,7 +37,7 @@ export interface RepeatSubject {
   readonly isFixed?: boolean;
   /** Whether no symptom of it was recorded. */
   readonly isVague: boolean;
-  /** What a violation is. An unknown one may be the same mistake in another form. */
+  /** Classifies a violation. An unknown violation may be the same bug in another form. */
   readonly identify: (
     result: RunResult,
     reproducer?: Reproducer,
@@ -60,7 +60,7 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): RepeatS
     .filter((other) => other !== bug)
     .map((other) => assessBug(other, ledger, lineage));
   const listShown = (result: RunResult, reproducer?: Reproducer) => {
-    // The user's scenario belongs to the bug only once it has shown it.
+    // The user's scenario is stored with the bug only after reproducing it, so it is added here.
     const reproducers = [...bug.reproducers, ...(reproducer ? [reproducer] : [])];
     const bugs = [
       { ...bug, reproducers, isOver: false },
@@ -96,7 +96,7 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): RepeatS
   };
 }
 
-/** A run does not record the version of its store, so only `repeat` knows which ones fail. */
+/** A run does not record its store's version, so only `repeat` knows which versions fail. */
 export function describeRun(
   folder: string,
   { runId, config }: RunFile,
@@ -156,8 +156,8 @@ export function describeRun(
 }
 
 /**
- * The same failure, with the user's scenario. That runs alone until it has shown the failure, and
- * then helps to verify a fix.
+ * Adds the user's scenario to a failure. The scenario runs alone until it has reproduced the
+ * failure, and then helps to verify a fix.
  */
 export function withOwnScenario(subject: RepeatSubject, own: Reproducer): RepeatSubject {
   const { evidence } = subject;
@@ -167,7 +167,7 @@ export function withOwnScenario(subject: RepeatSubject, own: Reproducer): Repeat
   return { ...subject, replays: [], evidence: { ...evidence, reproducers: [...others, own] } };
 }
 
-/** The simplest run comes first. Where no seed repeats a run, the longer ones add nothing to it. */
+/** The minimal run comes first. Where a seed does not reproduce a run, longer runs add nothing. */
 function chooseReplays(jobs: readonly Job[]): readonly Job[] {
   const simplest = jobs.filter(({ reproducer }) => reproducer?.source === 'simplest');
   if (simplest.length === 0) return jobs;
