@@ -8,7 +8,7 @@ import { type PlannedRun, planRun } from '../../run/plan/plan.ts';
 import type { Claim } from '../claims/claim.ts';
 import { toRunOptions, withOwnKinds } from '../claims/claim-runs.ts';
 
-/** So many seeds are compared for one run. */
+/** The maximum number of seeds that are compared for one run. */
 const MAX_SEEDS = 24;
 
 /** A usual run of a claim that has no seed yet. */
@@ -40,7 +40,7 @@ export function chooseSeed(request: SeedRequest, seedAt: (position: number) => n
   return best.position;
 }
 
-/** Whether such a run chooses its faults as it goes, so that it can be told what it needs. */
+/** Whether the run chooses its faults as it goes, so that the night can request specific faults. */
 export function playsChains(request: SeedRequest): boolean {
   return (
     getTraits(request.system).usesContainers && tryPlan(request, 1)?.scenario.chains !== undefined
@@ -61,7 +61,7 @@ function tryPlan({ system, claim, durationMs }: SeedRequest, seed: number): Plan
     const options = toRunOptions(withOwnKinds(claim, system, { seed, durationMs }));
     return planRun({ seed, system, durationMs, ...options });
   } catch (error) {
-    // The run itself reports that.
+    // The run itself reports this error.
     if (error instanceof UsageError) return null;
     throw error;
   }

@@ -12,7 +12,7 @@ import type { RunResult } from '../records.ts';
 import type { RunStatus } from './run-status.ts';
 import type { ClusterTask, SimTask } from './tasks.ts';
 
-/** With less than this for each, the nodes of one cluster would miss their heartbeats. */
+/** With fewer resources per cluster, nodes would miss their heartbeats. */
 const PER_CLUSTER = { cores: 2, bytes: 4 * 1024 ** 3 };
 const STOP_INTERVAL_MS = 100;
 
@@ -45,7 +45,7 @@ export class ClusterThreads {
     this.#timer = setInterval(passOn, STOP_INTERVAL_MS);
   }
 
-  /** @param system as it fits this machine */
+  /** @param system the store, adapted to what this machine supports */
   run(
     task: SimTask,
     { abilities, obstacles = {} }: System,

@@ -5,8 +5,8 @@ import { RUN_FILES } from '../../run/records/folder.ts';
 import type { RunResult } from '../records.ts';
 
 /**
- * Whether a run ended with an error that may be the machine's, so that many in a row end a lane. An
- * error that escapes from the user's client costs only its run.
+ * Whether a run ended with an error that the machine may have caused. Many such errors in a row end
+ * a lane, whereas an error that escapes from the user's client ends only its run.
  */
 export function isMachineError(result: RunResult | null): boolean {
   return result?.verdict === 'error' && !isStrayError(result.what);

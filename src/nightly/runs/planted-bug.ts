@@ -12,8 +12,8 @@ import { PLANTED_OPTION } from '../../run/records/planted-bug.ts';
 const OLD_READS_PERCENT = 25;
 
 /**
- * The same store, with clients that now and then read an old value. A night that does not find this
- * bug cannot find others.
+ * The same store, with clients that occasionally read an old value. A night that misses this bug
+ * would miss others too.
  */
 export function withPlantedBug(system: System): System {
   return {
@@ -50,7 +50,8 @@ export function withPlantedBug(system: System): System {
 }
 
 /**
- * Where reads may be stale, only an old value that stays is wrong. So some keys always seem empty.
+ * Where reads may be stale, only a permanently old value is wrong, so some keys always read as
+ * empty.
  */
 function forgetting(session: Session, random: Random): Session {
   return {
@@ -93,7 +94,7 @@ function readingOld(
       const { f, key } = operation;
       const { type, value } = completion;
       if (type !== 'ok') return completion;
-      // A drain comes too seldom to be left to chance. It sees the queue without its last value.
+      // Drains are too rare to leave to chance, so each drain omits the queue's last value.
       if (f === 'drain' && isList(value)) return { ...completion, value: value.slice(0, -1) };
       if (f === 'poll') return { ...completion, value: spoilPoll(value) };
       if (f === TXN)

@@ -54,13 +54,14 @@ export interface FolderRequest
 
 /** The runs whose records are kept. */
 export interface WantedRuns {
-  /** All with these verdicts. */
+  /** All runs with these verdicts are kept. */
   readonly verdicts: readonly Verdict[];
-  /**
-   * And each that is not valid, unless all its `listReportKeys` are listed here.
-   */
+  /** A run that is not valid is also kept, unless all its `listReportKeys` are listed here. */
   readonly known: readonly string[];
-  /** And each with an incident that is not listed here. Default: none for that reason */
+  /**
+   * A run is also kept if it has an incident that is not listed here. Default: incidents are
+   * ignored
+   */
   readonly incidents?: readonly string[] | undefined;
 }
 
@@ -87,7 +88,7 @@ export function hasNewSymptom(run: ShownProblems, reported: readonly string[]): 
   return listReportKeys(run).some((key) => !reported.includes(key));
 }
 
-/** Each symptom of a run as a text. The leading one has more detail than its bug's name. */
+/** Each symptom of a run as text. The leading symptom has more detail than its bug's name. */
 export function listReportKeys({ what, facts, doubted }: ShownProblems): readonly string[] {
   const keys = facts?.symptoms?.flatMap((symptom) =>
     symptom.isLasting
@@ -104,8 +105,8 @@ export function listReportKeys({ what, facts, doubted }: ShownProblems): readonl
 }
 
 /**
- * The scenario that repeats a run whose chains a night has chosen. It stays even if a failed run's
- * folder does not.
+ * The path of the scenario that replays a run whose chains a night chose. The file is kept even if
+ * the failed run's folder is removed.
  */
 export function findReplayFile(night: string, seed: number): string {
   return join(night, `scenario-seed-${seed}.json`);
@@ -124,7 +125,8 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const attempt = await attemptRun({ ...run, results: night, startedAt, onScenario });
   const { folder, verdict } = attempt;
   const isKept = isWanted(wanted, verdict);
-  // The night has one such file for all its runs, in which an expected violation is no failure.
+  // The night writes one JUnit file for all its runs, in which an expected violation is not a
+  // failure.
   rmSync(join(folder, RUN_FILES.junit), { force: true });
   if (isKept) await writeReport(folder);
   else rmSync(folder, { recursive: true, force: true });
@@ -160,7 +162,7 @@ export function summarizeRun(
   const failedNs = (file.symptoms ?? []).length > 1 ? Infinity : site.atNs;
   const coverage = selectCoverage(file, config);
   const needs = { faults: listEffectiveKinds(file, scenario, failedNs), uses: listUses(coverage) };
-  // A store that has recovered with the true date is cleared.
+  // The store is not to blame if it recovered once it had the true date.
   const doubts = file.doubts?.filter(({ doubt }) => doubt !== 'future date') ?? [];
   const incidents = listIncidents(file);
   return {
@@ -218,8 +220,8 @@ export function summarizeRun(
 }
 
 function selectCoverage(file: VerdictFile, config: RunConfig) {
-  // The night knows what the plan has left out, and in which runtime. It lists a leak as an
-  // incident.
+  // The night already knows what the plan left out, and in which runtime. A leaked cut is listed as
+  // an incident instead.
   return Object.fromEntries(
     Object.entries(file.coverage ?? {}).filter(
       ([name, amount]) =>
@@ -230,8 +232,8 @@ function selectCoverage(file: VerdictFile, config: RunConfig) {
 
 function measureFailureTime(file: VerdictFile, atNs: number, ofMs: number) {
   const [first, ...others] = file.symptoms ?? [];
-  // One family has shown with its first wrong answer.
-  // A run needs its whole length to show an outage.
+  // Symptoms of one family count as shown at the first wrong answer. A run needs its whole length
+  // to show an outage.
   const hasTime =
     others.every((other) => first && isSameFamily(first, other)) && file.failure?.kind !== 'outage';
   const shownNs = Math.min(file.ending.atNs, hasTime ? atNs : Infinity);
@@ -303,8 +305,8 @@ function listSuspectCells({ chains = [] }: VerdictFile): readonly string[] {
 }
 
 /**
- * Whether a run that was to play the cells of bugs has played none, or has left one of their traps
- * empty.
+ * Whether a run that should have played the cells of bugs played none of them, or had no effect in
+ * one of their `moment` cells (a fault during a disk call).
  */
 function hasMissedCells({ tried }: VerdictFile, scenario: Scenario | undefined): boolean {
   const cells = scenario?.chains?.orders?.cells.flatMap((name) => tried?.cells[name] ?? []) ?? [];
@@ -315,8 +317,8 @@ function hasMissedCells({ tried }: VerdictFile, scenario: Scenario | undefined):
 }
 
 /**
- * The checked operations without those of unknown outcome. Of these, the checker may have dropped
- * some.
+ * The number of checked operations, excluding those with an unknown outcome. The checker may
+ * already have dropped some of the latter.
  */
 function countAnswered({ check, operations: { ok, info } }: VerdictFile): number {
   const checked = check?.operations ?? 0;
@@ -362,8 +364,8 @@ function readFirstKey(file: VerdictFile): string {
 }
 
 /**
- * Cleans up after the runs that a killed night left unfinished. Their seeds run again, but what a
- * run in containers has recorded can never be repeated.
+ * Cleans up the runs that a killed night left unfinished. Their seeds run again, but a run in
+ * containers cannot be reproduced, so its records are checked first.
  *
  * @returns the violations in these records, by seed
  */
@@ -380,7 +382,7 @@ export async function recoverRuns(
     }
     await cleanKilledRun(readEngineId(run), join(killed, RUN_FILES.nodes));
     const system = systems.find(({ cluster }) => cluster === run.config.cluster) ?? null;
-    // Its model has changed since. The folder stays, for `report --model`.
+    // The run's model has changed since. The folder is kept for `report --model`.
     if (run.operations && run.operations.digest !== system?.ownOperations?.digest) continue;
     const recorded = await concludeFolder(killed, () => system);
     await writeReport(killed);

@@ -2,14 +2,17 @@ import { describeWait } from '../../base/waits.ts';
 import type { RunProgress } from '../../run/orders.ts';
 import type { RunRequest } from '../../run/run.ts';
 
-/** A wait goes on also while its run reports nothing, as during the start. */
+/**
+ * The status is refreshed at this interval, because a wait continues even while the run reports
+ * nothing, such as during its start.
+ */
 const INTERVAL_MS = 1000;
 
 /** What a run is doing now. Plain data, so that a thread can send it. */
 export interface RunStatus {
   /** Missing until its clients begin. */
   readonly progress?: RunProgress;
-  /** What its start is busy with, or what it waits for. */
+  /** What the run is doing while it starts, or what it is waiting for. */
   readonly delay?: string | undefined;
 }
 

@@ -36,7 +36,7 @@ const STOP_INTERVAL_MS = 100;
 export interface RunnerRequest extends Pick<RunRequest, 'stop'> {
   /** Called with what must be stopped in an emergency. */
   readonly onCluster?: (cluster: Pick<Cluster, 'stop'>) => void;
-  /** Called with all runs that are going on, whenever that changes or one of them gets further. */
+  /** Called with all runs in progress, whenever a run starts, ends or makes progress. */
   readonly onRunning?: (runs: readonly CurrentRun[]) => void;
   /** How many runs of a user's store in containers go on at the same time. Default: 1 */
   readonly clusters?: number | undefined;
@@ -49,7 +49,7 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop'> {
   readonly commandOf?: (claim: Claim, job: Job) => string;
 }
 
-/** One of the runs that can go on at the same time. */
+/** A slot for one of the runs that can take place at the same time. */
 export interface Lane {
   readonly cluster: Job['cluster'];
 }
@@ -64,7 +64,7 @@ export interface CurrentRun extends Lane {
 /** Gives a free lane its next piece of work; null if there is none for it now. */
 type NextWork = (lane: Lane) => Promise<void> | null;
 
-/** All that decides a run, wherever it takes place. */
+/** Everything that determines a run, wherever it takes place. */
 export type RunOrder = Lane &
   Pick<SimTask, 'options' | 'command' | 'wanted' | 'hasPlantedBug' | 'windsDown' | 'knownExits'>;
 
@@ -73,14 +73,15 @@ export interface Lessons extends Pick<SimTask, 'knownExits'> {
   /** What their chains have tried. */
   readonly tables?: Pick<ChainOrders, 'ever' | 'version' | 'tonight'> | undefined;
   /**
-   * Whether a whole run has shown what this one can do, so that its first wrong answer says enough.
+   * Whether a whole run has already shown this scenario's failure, so that this run can stop at its
+   * first wrong answer.
    */
   readonly isProven?: boolean;
 }
 
 /**
- * Schedules and makes the runs of a night and of `shrink`: those that go on side by side in
- * threads, the others here.
+ * Schedules and executes the runs of a night and of `shrink`. Parallel runs use worker threads, and
+ * other runs use the current thread.
  */
 export class Runner {
   readonly #request: RunnerRequest;
@@ -116,8 +117,8 @@ export class Runner {
   }
 
   /**
-   * Keeps the lanes busy. An idle one asks again whenever another has finished, because that result
-   * may lead to more work. Resolves when all are idle.
+   * Keeps the lanes busy. An idle lane asks for work again whenever another lane finishes, because
+   * that result may lead to more work. Resolves when all lanes are idle.
    */
   async schedule(next: NextWork, runtimes: readonly Job['cluster'][] = this.lanes): Promise<void> {
     const lanes = runtimes.map((cluster) => ({ cluster }));
@@ -169,9 +170,9 @@ export class Runner {
   }
 
   /**
-   * Never rejects: a run that cannot be ordered or made is an error.
+   * Never rejects: a run that cannot be planned or executed gets the verdict `error`.
    *
-   * @returns null if it was interrupted, and has found nothing
+   * @returns null if the run was interrupted and found no violation
    */
   async play(order: () => RunOrder): Promise<RunResult | null> {
     const { stop } = this.#request;
@@ -184,10 +185,10 @@ export class Runner {
   }
 
   /**
-   * Looks for the simplest run that fails like one in the simulator. The night goes on without it
-   * if that fails.
+   * Shrinks a failed run in the simulator. If shrinking fails, the night continues without a
+   * minimal run.
    *
-   * @param run the folder of the run, in that of the night
+   * @param run the folder of the run, relative to the night's folder
    */
   async shrink(job: Job, claim: Claim, run: string, limitMs: number): Promise<Study['simplest']> {
     const task: ShrinkTask = {
@@ -203,8 +204,8 @@ export class Runner {
   }
 
   /**
-   * The command that repeats a run. With its `result`, the seed is enough if it has ended before
-   * its first chain.
+   * The command that repeats a run. If `result` shows that the run ended before its first chain,
+   * the seed is enough and no scenario file is needed.
    */
   formatCommand(job: Job, claim: Claim, result?: RunResult): string {
     const { speed } = this.#chooseOptions(job, claim);
@@ -266,7 +267,7 @@ export class Runner {
     return systems.find((system) => system.cluster === cluster) ?? systems[0];
   }
 
-  /** What chooses the store of a lane again. */
+  /** The options that select a lane's store in a command. */
   nameStore({ cluster }: Lane): StoreChoice {
     const { definition, node, program } = this.#request.source;
     const latency = program?.latencyMs === undefined ? undefined : `${program.latencyMs}ms`;

@@ -41,24 +41,24 @@ import type { Runner } from './runner.ts';
 export const PLAYED_BUDGET_MS = 300_000;
 /** The part of the budget that is kept for writing the result and its reports. */
 const SAVING_MS = 10_000;
-/** After so many runs in a row that did not start, the next one would not either. */
+/** The search ends after this many consecutive runs that did not start. */
 const MAX_OBSTACLES = 3;
 
 /** The kinds of fault in a guess. */
 export type GuessedKinds = TriedGuess<AttemptResult>['kinds'];
 
-/** A failed run that no seed repeats, and the means to play its faults again. */
+/** A failed run that no seed reproduces, and what is needed to replay its faults. */
 export interface PlayedRequest {
   readonly folder: string;
   readonly system: System;
   readonly runner: Runner;
   readonly budgetMs: number;
-  /** Default: all of the runner. */
+  /** Default: all lanes of the runner. */
   readonly lanes?: readonly Job['cluster'][];
   /** Which of the run's findings to look for. Default: the one that leads. */
   readonly failure?: Sign | undefined;
   /**
-   * Whether a finding belongs to another bug, although it looks like that failure. Default: none
+   * Whether a finding belongs to another bug, although it looks like `failure`. Default: no finding
    * does
    */
   readonly isOtherBug?: ((result: RunResult, found: FoundSymptom) => boolean) | undefined;
@@ -74,28 +74,28 @@ export interface PlayedTrial extends AttemptResult {
   readonly result: RunResult;
   /** Whether it would have gone on to its final reads after a wrong answer. */
   readonly isWhole: boolean;
-  /** The one of several guesses during which it has gone wrong. */
+  /** If the run played several guesses: the guess during which it failed. */
   readonly blamed?: GuessedKinds | undefined;
-  /** Its findings that are no form of the failure. */
+  /** The run's findings that are not a form of the failure being shrunk. */
   readonly others: readonly FoundSymptom[];
 }
 
-/** What a search has found. The folders of the runs in its lists are in that of the runner. */
+/** The result of a search. The folders of the listed runs are inside the runner's folder. */
 export interface PlayedOutcome {
   /** Null if no run has failed in the same way. */
   readonly simplest: ShrunkOutcome | null;
   /** The runs of the simplest scenario, without their folders. */
   readonly trials: readonly PlayedTrial[];
-  /** The first run with each other finding. No seed repeats it, so it is kept. */
+  /** The first run with each other finding. It is kept, because no seed reproduces it. */
   readonly others: readonly PlayedTrial[];
   /** The last run, if the search has ended because none could start. */
   readonly obstacle: RunResult | null;
 }
 
 /**
- * Looks for a few faults of a run that often fail like it, measures how often, and saves them in
- * the folder of that run. It goes on from the result of an earlier search. After a stop, the best
- * so far counts.
+ * Searches for a few of a run's faults that often cause the same failure, measures how often, and
+ * saves them in the run's folder. The search continues from the result of an earlier search. If it
+ * is stopped, it uses the best result so far.
  *
  * @throws UsageError if the run's records cannot be read
  */
@@ -124,7 +124,7 @@ function isLate({ sites: [site], verdict }: RecordedFailure): boolean {
   return site === undefined || site.atNs > endNs || verdict.failure?.kind === 'event';
 }
 
-/** A failed run whose scenario has all that decided it, except its seed. */
+/** Reads a failed run, and completes its scenario with all of the run's options except the seed. */
 async function readWhole(folder: string, system: System): Promise<RecordedFailure> {
   const recorded = await readFailure(folder);
   const { run: needs, ...scenario } = wholeScenario({ ...recorded, system });
@@ -138,8 +138,8 @@ async function readWhole(folder: string, system: System): Promise<RecordedFailur
 }
 
 /**
- * The result of an earlier search as a guess: the fullest round of its run, because the failure may
- * have cut off the last.
+ * Turns the result of an earlier search into a guess. It uses the round with the most faults,
+ * because the failure may have cut the last round short.
  */
 function readResult(run: RecordedFailure, { passes = {} }: ShrunkFile) {
   const played = listPlayed(run);
@@ -162,7 +162,7 @@ class Shrinking {
   #begun = 0;
   #hasTriedTrueSpeed = false;
   #failsAtTrueSpeed: boolean | undefined;
-  /** The most that a run takes besides its length. */
+  /** The longest time that a run has taken beyond its length. */
   #overheadMs: number;
 
   constructor(
@@ -216,7 +216,10 @@ class Shrinking {
     });
   }
 
-  /** The last run of a search on a fast clock. Null if there is none, or no time for it. */
+  /**
+   * Plans the final run at normal speed for a search on a fast clock. Null if no such run is
+   * needed, or there is no time for it.
+   */
   #planTrueSpeed(): (ShrinkAttempt<PlayedTrial> & { readonly costMs: number }) | null {
     const { best } = this.#search;
     if (best?.guess.run.config.speed === undefined) return null;
@@ -242,7 +245,7 @@ class Shrinking {
     const { scenario, candidates, isAlone } = attempt;
     const { config } = this.#original;
     const number = ++this.#begun;
-    // A night tells its runs apart by their seeds, and has used the next ones.
+    // A night identifies runs by seed and has already used the following seeds, so draw a new one.
     const seed = new Random(config.seed).fork(`shrink ${number}${this.#salt}`).int(2 ** 31);
     // Another wrong answer must not end each run before the failure has had its chance.
     const isHidden = isAlone && candidates.some((candidate) => candidate.count('other') > 0);
@@ -283,8 +286,8 @@ class Shrinking {
   }
 
   /**
-   * One whole run must show that the wrong answers of a guess last. All other tries stop at the
-   * first one.
+   * One whole run must show that the wrong answers of a guess persist. All other tries stop at the
+   * first wrong answer.
    */
   #needsFinalReads({ isAlone, candidates }: ShrinkAttempt<PlayedTrial>): boolean {
     const guarantee = describeGuarantee(this.#original.config.workload, this.#request.system);
@@ -292,7 +295,7 @@ class Shrinking {
     return (this.#failure.isLasting === true && isUnproven) || guarantee !== undefined;
   }
 
-  /** Gives a run with another failure the command for its own scenario, and returns that. */
+  /** Gives a run with another failure a command that plays its own scenario, and returns it. */
   async #detach(name: string): Promise<string> {
     const folder = join(this.#request.runner.folder, name);
     const run = readRunFile(folder);
@@ -362,14 +365,14 @@ class Shrinking {
       },
     );
     if (kept.includes(quickest)) cpSync(simplest.folder, folder, { recursive: true });
-    // They link to each other.
+    // Both reports are written, because they link to each other.
     await writeReport(simplest.folder);
     await writeReport(original);
     return simplest;
   }
 }
 
-/** Whether a shortage of the machine has ended a run before it could show a failure. */
+/** Whether a lack of disk space or memory ended a run before it could show a failure. */
 function isCutShort({ shortage, verdict }: RunResult): boolean {
   return shortage !== undefined && verdict === 'error';
 }

@@ -1,4 +1,4 @@
-/** Decides which runs of a night have a fast clock, and which keep the true time. */
+/** Decides which runs of a night have a fast clock, and which use normal speed. */
 import type { System } from '../../contract/system.ts';
 import { selectDoubts } from '../bugs/quiet.ts';
 import type { Claim } from '../claims/claim.ts';
@@ -6,7 +6,7 @@ import { tallyIn } from '../claims/status.ts';
 import type { Job, Ledger, NightRecord } from '../records.ts';
 import { runsIn } from '../tally.ts';
 
-/** The last of so many new runs of a claim keeps the true time. */
+/** One in this many new runs of a claim, the last of each group, uses normal speed. */
 const RUNS_PER_TRUE_RUN = 5;
 
 /**
@@ -23,9 +23,9 @@ export function findSpeed(
 }
 
 /**
- * Whether the next new run of a claim keeps the true time. Runs are counted over all nights, so
- * that short nights get their share too. A claim must also get its evidence if the fast clock
- * spoils most runs.
+ * Whether the next new run of a claim uses normal speed. Runs are counted across all nights, so
+ * that short nights get their share too. Normal speed is also used when the fast clock spoils most
+ * runs, so that the claim still gets its evidence.
  */
 export function isTrueRunDue(
   claim: Claim,

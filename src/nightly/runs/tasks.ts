@@ -40,7 +40,7 @@ export interface ClusterTask extends SimTask {
   readonly channel: string;
 }
 
-/** The simplest run that fails like one of the night. */
+/** A request to shrink a failed run of the night, as it is sent to a thread. */
 export interface ShrinkTask extends Pick<SimTask, 'options' | 'source'> {
   readonly store: StoreChoice;
   /** The folder of the run that failed. */
@@ -55,8 +55,8 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
   const stop = { stopped: false };
   const system = hasPlantedBug ? withPlantedBug(store) : store;
   let planned = planRun({ ...options, system });
-  // In memory it is faster. If the records turn out to be needed, the same seed gives the same run
-  // again.
+  // A run in memory is faster. If its records turn out to be needed, the same seed reproduces the
+  // run.
   if (rest.wanted.verdicts.length === 0) {
     const { verdict, planned: followed } = await simulatePlan(planned);
     planned = followed;
@@ -110,7 +110,10 @@ export async function shrinkTask(task: ShrinkTask, system: System): Promise<Stud
   };
 }
 
-/** Containers have deadlines, the simulator has none. But it must not starve on a busy machine. */
+/**
+ * Lowers the simulator's priority, because containers have deadlines and it has none. The value is
+ * moderate, so that the simulator does not starve on a busy machine.
+ */
 const NICENESS = 5;
 
 function lowerPriority(): void {
