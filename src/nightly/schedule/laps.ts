@@ -35,7 +35,7 @@ export interface TourStop {
   readonly realMs: number;
 }
 
-/** A classic whose next round belongs to this lap of tonight, from 0. */
+/** A classic whose next round belongs to tonight's lap number `lap`, counted from 0. */
 export interface DueStop extends TourStop {
   readonly lap: number;
   /** Whether that would be its first round on this version. */
@@ -44,11 +44,11 @@ export interface DueStop extends TourStop {
 
 /** The classics that the claims of a night can play in one runtime, and how far each has come. */
 export class Laps {
-  /** Those of this shard, claim by claim. */
+  /** The stops of this shard, ordered by claim. */
   readonly stops: readonly TourStop[];
   readonly #system: System;
   readonly #journal: Journal;
-  /** How many rounds of each have begun tonight. A failure may leave a round without a result. */
+  /** The rounds of each stop that began tonight. A failure may leave a round without a result. */
   readonly #begun = new Map<TourStop, number>();
   readonly #failedBasics = new Set<string>();
   /** For each claim by its name: all classics, as not tried. */
@@ -72,15 +72,15 @@ export class Laps {
     this.#journal = journal;
   }
 
-  /** All classics as not tried, with the reasons of those that a claim cannot play. */
+  /** All classics, marked as not tried. Each classic that the claim cannot play has a reason. */
   list(claim: Claim): Tried | undefined {
     return this.#listed.get(claim.name);
   }
 
   /**
-   * The classics that may come next, lap by lap. Within a lap, the one that was played longest ago
-   * comes first, so that a night starts where the last one ended. One that has failed on this version
-   * would only show its bug again.
+   * The classics that may come next, lap by lap. Within a lap, the least recently played classic
+   * comes first, so that a night starts where the last one ended. A classic that has failed on this
+   * version is omitted, because it would only show its bug again.
    *
    * @param maxLaps a classic without faults has nothing to vary, and never gets more than three
    */
@@ -137,7 +137,10 @@ export class Laps {
   }
 }
 
-/** Whether tonight has shown that it never reaches its situation. Blind rounds find bugs too. */
+/**
+ * Whether tonight has shown that a classic never reaches its situation. A classic with blind rounds
+ * is not given up, because they find bugs too.
+ */
 function isGivenUp(cell: Cell | undefined, lap: number): boolean {
   const { outcome = 'not tried', why } = cell ?? {};
   if (outcome === 'passed' || outcome === 'blind') return false;
@@ -148,7 +151,7 @@ function hasStop(job: Job, { claim, file }: TourStop): boolean {
   return job.claim === claim.name && job.tour?.classics.includes(file.name) === true;
 }
 
-/** Returns the reason if the claim cannot play it. */
+/** Returns the reason instead of a stop if the claim cannot play the classic. */
 function planStop(file: Scenario, claim: Claim, system: System): TourStop | string {
   try {
     const faults = claim.faults ?? drawableFaults(system);

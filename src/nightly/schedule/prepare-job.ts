@@ -1,4 +1,4 @@
-/** Gives the run that a goal wants its length, its speed and the orders for its chains. */
+/** Completes a goal's next run with a length, a speed and the orders for its chains. */
 import type { System } from '../../contract/system.ts';
 import type { ChainOrders } from '../../contract/tried.ts';
 import type { ByKind } from '../../nemesis/fault-record.ts';
@@ -18,7 +18,7 @@ import { playsChains, type SeedRequest } from '../runs/choose-seed.ts';
 import { findSpeed, isTrueRunDue } from '../runs/speed.ts';
 import type { NightState, Slot } from '../state/night-state.ts';
 
-/** A night of a whole store while it goes on. */
+/** A night in progress that tests a whole store. */
 export interface Tonight {
   readonly request: NightRequest;
   readonly night: Night;
@@ -80,7 +80,7 @@ export function prepareJob(next: NextJob, moment: Moment): PreparedJob | null {
 function fits(job: PreparedJob['job'], { night, slot, needsFreshRun }: Moment): boolean {
   // A search limits its own time.
   const isSearch = job.bug !== undefined;
-  // A length that was cut to the time left must not fail by the moment that has passed since.
+  // Allow 1 s, because time has passed since the length was fitted to the rest of the night.
   if (!isSearch && !night.budget.hasTimeFor(job.cluster, job.durationMs - 1000)) return false;
   const isOldRun = job.reproducer !== undefined && job.why !== 'bug';
   return !(isOldRun && needsFreshRun) || slot.hasTimeFor(isSearch ? 0 : job.durationMs);
@@ -107,8 +107,8 @@ function chooseLengthMs(
 }
 
 /**
- * Some new runs of a store with a fast clock go at normal speed. The usual length fits the fast
- * clock, so their faults may need more time.
+ * Some new runs of a store with a fast clock use normal speed. The usual length is chosen for the
+ * fast clock, so their faults may need more time.
  */
 function chooseSpeed(
   job: PreparedJob['job'],
@@ -142,7 +142,7 @@ function countPromises({ claims }: NightRequest): number {
   return claims.filter(({ expect }) => expect === 'linearizable').length;
 }
 
-/** The cells of the bugs and doubts that a pass of this job would speak against. */
+/** The cells of the bugs and doubts for which a pass of this job would count. */
 function listBugCells({ why }: NextJob, claim: Claim, night: NightState): readonly string[] {
   const bugs = night.bugs.filter(
     ({ bug, state, isQuiet }) =>

@@ -21,7 +21,7 @@ export class Schedule {
   readonly #tours: ReadonlyMap<Job['cluster'], TourRuns>;
   readonly #times = new Map<Job['cluster'], SpentTimes>();
 
-  /** @param claims those that can run in each runtime */
+  /** @param claims the claims that can run in each runtime */
   constructor(tonight: Tonight, claims: ClaimsByRuntime['claims']) {
     this.#tonight = tonight;
     this.#claims = claims;
@@ -84,7 +84,7 @@ export class Schedule {
     return Math.min(MAX_NIGHT_MS, night.budget.budgetMs + lapsMs);
   }
 
-  /** All classics as not tried, with the reasons of those that a claim cannot play there. */
+  /** All classics, marked as not tried, with a reason for each that the claim cannot play there. */
   listClassics(claim: Claim, cluster: Job['cluster']): Tried | undefined {
     return this.#tours.get(cluster)?.laps.list(claim);
   }
@@ -120,13 +120,13 @@ export class Schedule {
     return slot;
   }
 
-  /** Bugs get no time that the first fresh run needs. */
+  /** Whether time must be reserved for the first fresh run, so that bugs do not use it up. */
   #needsFreshRun(cluster: Job['cluster']): boolean {
     const isCostly = this.#tonight.night.isMain(cluster) && !getTraits({ cluster }).isRepeatable;
     return isCostly && !this.hasFreshRun;
   }
 
-  /** Whether the tour and new bugs come on top of the budget, which then stays with other runs. */
+  /** Whether the tour and new bugs extend the budget, leaving all of it for the other runs. */
   #isExtensible(cluster: Job['cluster']): boolean {
     const { night, request } = this.#tonight;
     return request.isExtensible === true && night.isMain(cluster);

@@ -18,9 +18,9 @@ import { type DueStop, Laps } from './laps.ts';
 import type { Tonight } from './prepare-job.ts';
 import { findRoomMs, type OtherFaults, type TourMoment } from './tour-time.ts';
 
-/** Each run has time for so many more faults: two failovers, and the kills of all nodes. */
+/** Each run has time for this many extra faults: two failovers, and the kills of all nodes. */
 const SPARE_FAULTS = 4;
-/** After so many runs in a row that have ended before their first fault, bugs come first. */
+/** After this many consecutive runs that ended before their first fault, bugs take priority. */
 const MAX_FRUITLESS_RUNS = 2;
 
 /** Plans the runs of the tour in one runtime: for which claim, with which classics, and how long. */
@@ -28,7 +28,7 @@ export class TourRuns {
   readonly laps: Laps;
   readonly #system: System;
   readonly #tonight: Tonight;
-  /** For each claim by its name: how many runs of the tour it has had, and whether any other. */
+  /** By claim name: how many runs of the tour the claim has had, and whether it has had others. */
   readonly #tourRuns = new Map<string, number>();
   readonly #hasOtherRun = new Set<string>();
   #fruitlessRuns = 0;
@@ -44,7 +44,7 @@ export class TourRuns {
     const { state, isUrgent, isExtensible } = moment;
     const { overheadMs, isShared } = getTraits(this.#system);
     const hasKnownOutage = state.bugs.some((bug) => isOutageOfTonight(bug, state));
-    // Nobody replaces a cluster that exists without the night.
+    // A shared cluster exists independently of the night, so it is not replaced after an outage.
     if ((isShared && hasKnownOutage) || (isUrgent && this.#fruitlessRuns >= MAX_FRUITLESS_RUNS))
       return null;
     const due = this.laps.listDue(isUrgent ? 1 : isExtensible ? CLASSIC_ROUNDS : Infinity);
@@ -77,7 +77,7 @@ export class TourRuns {
     this.#fruitlessRuns = result.chains ? 0 : this.#fruitlessRuns + 1;
   }
 
-  /** About how long the rest of its three laps takes on the night's clock. */
+  /** About how much of the night's time the rest of the three laps will take. */
   estimateMs(): number {
     const due = this.laps.listDue(CLASSIC_ROUNDS);
     const roundsMs = due.reduce((sum, { lap, realMs }) => sum + (CLASSIC_ROUNDS - lap) * realMs, 0);
@@ -132,8 +132,8 @@ export class TourRuns {
   }
 
   /**
-   * Clusters that run side by side divide a lap. In real time, a run finds out by itself how many
-   * of its classics it has time for.
+   * Parallel clusters divide a lap among them. Outside the simulator, the run itself decides how
+   * many of its classics it has time for.
    */
   #selectStops(due: readonly DueStop[], roomMs: number): readonly DueStop[] {
     const lapMs = this.laps.stops.reduce((sum, { realMs }) => sum + realMs, 0);

@@ -6,11 +6,11 @@ import { BUG_SHARE } from '../strategy.ts';
 import type { DueStop } from './laps.ts';
 import type { Tonight } from './prepare-job.ts';
 
-/** With its three laps, a night without a budget takes at most so long. */
+/** The maximum length of a night without a budget, including its three laps. */
 export const MAX_NIGHT_MS = 3_600_000;
 /** The part of a budget that is left for shrinking a bug which the first lap has found. */
 const NEW_BUG_SHARE = 1 / 3;
-/** What other runs may need for the evidence of a claim, as long as there is no estimate. */
+/** The time reserved for a claim's evidence until there is an estimate. */
 const EVIDENCE_MS = { simulated: 60_000, real: 240_000 };
 
 /** The real time that the runs in one runtime have taken: all, and those for bugs and the tour. */
@@ -31,8 +31,8 @@ export interface TourMoment extends SpentTimes, Tonight {
 }
 
 /**
- * How far a claim is with tonight's random faults. Where chains can follow the classics, its first
- * run of the tour `brings them` along, and gathers all kinds of evidence.
+ * Whether a claim has had random faults tonight. `brings them`: chains can follow the classics, so
+ * the claim's first run of the tour includes random faults and gathers all kinds of evidence.
  */
 export type OtherFaults = 'has had them' | 'brings them' | 'lacks them';
 
@@ -54,7 +54,7 @@ export function findRoomMs(
   return Math.min(budget.leftMs - reservedMs, isNew ? Infinity : halfMs);
 }
 
-/** What other runs need so that the night can pass. The claims take turns within that time. */
+/** The time that other runs need so that the night can pass. The claims take turns within it. */
 function findEvidenceMs(
   { state, slot, night }: TourMoment,
   findOtherFaults: (claim: Claim) => OtherFaults,
@@ -81,7 +81,7 @@ function findEvidenceMs(
   return Math.max(0, ...promises.map(findNeedMs));
 }
 
-/** What the first lap leaves to the bugs and doubts that still need runs. */
+/** The time that the first lap leaves for the bugs and doubts that still need runs. */
 function findBugMs({ state, slot, request, bugMs }: TourMoment): number {
   const all = [...state.bugs.map(({ bug }) => bug), ...state.doubts.map(({ doubt }) => doubt)];
   const pending = state.goals.filter(
