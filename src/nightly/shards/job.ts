@@ -12,7 +12,7 @@ const POLL_MS = 1000;
 /** The Kubernetes Job whose pods share one night. */
 export interface JobOfShards {
   readonly results: string;
-  /** Its uid. A name can be used again. */
+  /** The Job's uid, because a name can be reused. */
   readonly job: string;
   readonly count: number;
 }
@@ -33,7 +33,7 @@ export function isShardOver(job: JobOfShards, index: number): boolean {
   return isOverIn(readShards(job), index);
 }
 
-/** Marks a shard that ended by itself before its budget did, so that nobody waits for it. */
+/** Marks a shard that ended by itself before its budget ran out, so that no pod waits for it. */
 export function markIfFailed(folder: string): void {
   const night = readNightFolder(folder)?.night;
   if (night?.shard === undefined || night.endedAt !== null) return;

@@ -42,8 +42,8 @@ export interface MergeRequest {
 }
 
 /**
- * Makes one night of its shards, in the results folder. The shards stay as they are. If some of
- * them were merged into the last night, the new night replaces that.
+ * Merges shards into one night in the results folder, without changing the shards. If some of them
+ * were already merged into the last night, the new night replaces that night.
  *
  * @throws UsageError if the shards do not belong together
  */
@@ -113,7 +113,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
  */
 export async function renewReports(folder: string): Promise<void> {
   for (const run of listSingleRuns(folder)) {
-    // The page that was copied is still right about the run.
+    // If this fails, the copied report still describes the run correctly.
     await writeReport(run.folder).catch(() => {});
   }
 }
@@ -220,7 +220,7 @@ function moveCommands<T>(records: T, folder: string): T {
   );
 }
 
-/** What the shards did together. Times are those of all machines. */
+/** Adds up the records of the shards. Times are sums over all machines. */
 function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightRecord {
   const nights = shards.map(({ night }) => night);
   const sum = (pick: (night: NightRecord) => number) =>

@@ -7,7 +7,7 @@ export interface Shard {
   readonly count: number;
   /** The Kubernetes Job that runs it. The shards of all Jobs are in one results folder. */
   readonly job?: string;
-  /** Set if it ended early for a reason that another pod would meet too. */
+  /** Set if the shard ended early for a reason that would affect another pod too. */
   readonly hasFailed?: true;
 }
 
@@ -30,8 +30,8 @@ export function parseShard(text: string): Shard {
 }
 
 /**
- * Whether a seed belongs to a shard. Each seed has exactly one, so no seed runs twice, although the
- * machines know nothing of each other.
+ * Whether a seed belongs to a shard. Each seed belongs to exactly one shard, so no seed runs twice,
+ * even though the machines do not communicate.
  */
 export function ownsSeed({ index, count }: Shard = ALONE, seed: number): boolean {
   return seed % count === index - 1;
