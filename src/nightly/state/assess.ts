@@ -63,7 +63,7 @@ export function assessNight(
  * All claims and bugs of a store. Those that the last night has skipped are judged on the version
  * that was last tested for them.
  *
- * @param version that for which the others are judged. Default: that of the last night
+ * @param version the version on which all others are judged. Default: the last night's
  */
 export function assessStore(
   pastNights: PastNights,

@@ -1,4 +1,4 @@
-/** What is known about a store at one moment. Its verdict, its next run and its pages follow. */
+/** What is known about a store at one moment. The verdict, next run and pages derive from this. */
 import type { FindAncestry } from '../../base/commit.ts';
 import type { ShownClaimState, Subject } from '../../contract/night-terms.ts';
 import type { BugStatus } from '../bugs/bug-status.ts';
@@ -18,7 +18,7 @@ export interface StoreDeclarations extends ClaimSelection {
   readonly mayNeedEachPeer?: boolean | undefined;
   /** The arguments that chose the store; none for that of the current folder. */
   readonly target: readonly string[];
-  /** The command that plays a classic as a claim's runs do. Default: pages give none */
+  /** The command that plays a classic as a claim's runs do. Default: pages show no command */
   readonly formatClassic?: ((claim: Claim, name: string) => string) | undefined;
   /** Without it, the order of nights stands for the history of the code. */
   readonly findAncestry?: FindAncestry | undefined;
@@ -26,9 +26,9 @@ export interface StoreDeclarations extends ClaimSelection {
 
 /** A bug, and what it means for a verdict. */
 export interface AssessedBug extends BugStatus {
-  /** Leads to the version for which the bug is judged. */
+  /** The ancestry of the version on which the bug is judged. */
   readonly lineage: Lineage;
-  /** The claims under which it was found. Without any, it decides nothing. */
+  /** The claims under which the bug was found. If there are none, it affects no verdict. */
   readonly claims: readonly Claim[];
   /** Its link in `knownBugs`; null if it is not listed there. */
   readonly link: string | null;
@@ -54,7 +54,7 @@ export interface AssessedClaim {
   readonly status: ClaimStatus;
   /** No evidence outweighs a bug whose fix is not verified. */
   readonly state: ShownClaimState;
-  /** The wrong answers among its bugs that are not fixed. */
+  /** The claim's wrong-answer bugs that are not fixed. */
   readonly bugs: readonly AssessedBug[];
   /** The bugs that refute it. */
   readonly refuting: readonly AssessedBug[];
@@ -63,7 +63,7 @@ export interface AssessedClaim {
   readonly isSettled: boolean;
   /** Whether its state depends on more evidence, and not on a bug. */
   readonly needsRuns: boolean;
-  /** The version that it is judged on, if `--claim` has since tested another one without it. */
+  /** The version on which the claim is judged, if `--claim` has since skipped it on another one. */
   readonly testedOn?: string;
 }
 
@@ -72,11 +72,11 @@ export interface StoreState {
   /** Oldest first, also the fixed ones. */
   readonly bugs: readonly AssessedBug[];
   readonly doubts: readonly AssessedDoubt[];
-  /** With the planted bug, if that is the self-check. */
+  /** Includes the planted bug, if that is the self-check. */
   readonly claims: readonly AssessedClaim[];
 }
 
-/** A store after the runs of its last night so far, without what `--claim` leaves out. */
+/** The state of a store after the last night's runs so far, without what `--claim` skips. */
 export interface NightFacts extends StoreState {
   readonly current: StoredNight;
   readonly ledger: Ledger;
@@ -114,7 +114,10 @@ export interface Slot {
   readonly isMain: boolean;
   /** Whether bugs have not yet used up their share of the night. */
   readonly hasTimeForBugs: boolean;
-  /** Whether a run of this length fits into the rest of the night, which must have a fresh run. */
+  /**
+   * Whether a run of this length fits into the rest of the night. Unless the run is fresh, it must
+   * leave time for the night's first fresh run.
+   */
   hasTimeFor(durationMs: number, isFresh?: boolean): boolean;
   /**
    * The next run of the tour. Null if none is due, or if other work needs the time.
