@@ -3,18 +3,18 @@ import { getTraits } from '../contract/runtime.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { Job, NightRecord } from './records.ts';
 
-/** One slow run is forgotten after some others. */
+/** The decay of the time estimate with each run, so that one slow run is soon forgotten. */
 const REMEMBERED = 0.9;
-/** How long a pause is, in usual lengths of a run. */
+/** The length of a pause, as a multiple of the usual length of a run. */
 const PAUSE_RUNS = 2;
-/** A longer run would hardly save more, and is judged only when it is over. */
+/** A longer run would save little more overhead, and a run is only judged when it ends. */
 export const LONGEST_RUN_MS = 180_000;
 /** How soon a pause ends when the night is stopped. */
 const SLICE_MS = 100;
 
 /** The real time of a night. It does not follow changes of the date. */
 export class NightBudget {
-  /** It grows by the time of the runs that come on top of it. */
+  /** The budget grows by the time of the runs that extend the night. */
   budgetMs: number;
   readonly #durationMs: number;
   readonly #before: Pick<NightRecord, 'spentMs' | 'busyMs'>;
@@ -57,8 +57,8 @@ export class NightBudget {
   }
 
   /**
-   * The length of a run that spreads the cost of its start. The rest of the night is divided
-   * evenly, and each claim gets its turn. Only the last run may be shorter than usual.
+   * Chooses a run length that amortizes the cost of starting a cluster. The rest of the night is
+   * divided evenly, so that each claim gets a turn. Only the last run may be shorter than usual.
    */
   stretchMs(cluster: Job['cluster'], usualMs: number, claims: number): number {
     const measuredMs = this.#findOverheadMs(cluster);
@@ -76,14 +76,14 @@ export class NightBudget {
     return Math.max(Math.min(usualMs, restMs), evenMs);
   }
 
-  /** What a run has taken besides its length. Not positive if nothing was measured. */
+  /** The measured time that a run takes beyond its length. Not positive before any measurement. */
   #findOverheadMs(cluster: Job['cluster']): number {
     return (this.#neededMs[cluster] ?? 0) - this.#durationMs;
   }
 
   /**
-   * By how much that overhead grows with each ms of a run. What exceeds the usual start and stop is
-   * taken for final reads.
+   * How much the overhead grows per ms of run length. Any overhead beyond the usual start and stop
+   * is attributed to the final reads.
    */
   #findGrowth(cluster: Job['cluster']): number {
     const { usesContainers, overheadMs } = getTraits({ cluster });
@@ -105,7 +105,7 @@ export class NightBudget {
   /**
    * Measures a run.
    *
-   * @param share the part of the machine's time for runs that belongs to it, from 0 to 1
+   * @param share this run's share of the machine's time for runs, from 0 to 1
    * @param isTypical whether the next run may take as long
    */
   async measure<T>(
@@ -121,7 +121,7 @@ export class NightBudget {
     const tookMs = this.#machine.nowMs() - startMs - this.#findExtraMs(cluster, durationMs);
     if (this.#findExtraMs(cluster, durationMs) > 0 && tookMs > this.#durationMs)
       this.#longRunMs = durationMs;
-    // A run may be short, or end at its violation, and the next one may not.
+    // This run may have been short or ended at a violation, but the next may take its full length.
     const leastMs = getTraits({ cluster }).hasVirtualTime ? 0 : this.#durationMs;
     this.#neededMs[cluster] = Math.max(
       tookMs,
@@ -140,9 +140,8 @@ export class NightBudget {
   }
 
   /**
-   * Makes no runs in this runtime for twice the usual length of one, or until there is no time for
-   * another one. Containers need almost half of a small machine, on which the simulator tests far
-   * more.
+   * Starts no runs in this runtime for twice the usual run length, or until no further run fits.
+   * Containers need almost half of a small machine, which the simulator can use to test far more.
    */
   async pause(cluster: Job['cluster'], stop: StopSignal): Promise<void> {
     const endMs = this.#machine.nowMs() + PAUSE_RUNS * this.#durationMs;

@@ -3,11 +3,11 @@ import { basename } from 'node:path';
 import type { StoredNight } from './night-folder.ts';
 import { type FailureLine, type RunError, seedKey } from './records.ts';
 
-/** Of the seeds that ended with the same error, so many are kept, and run again. */
+/** How many of the seeds that ended with the same error are kept and retried. */
 const MAX_SEEDS = 5;
 
 /**
- * The errors of a night, and those of earlier ones that it has not tried yet.
+ * The errors of a night, plus those of earlier nights that it has not retried yet.
  *
  * @param known the errors after the night before
  */

@@ -41,8 +41,8 @@ import { emptyTally, joinReasons, refutesClaim, withReplay, withRun } from './ta
 type KeptLine = FailureLine & { readonly run: string };
 
 /**
- * The runs for bugs of each night have so many seeds to themselves, even if all nights have one
- * `--seed`.
+ * Each night reserves this many seeds for its bug runs, so that they differ even if all nights use
+ * the same `--seed`.
  */
 const BUG_SEEDS = 1_000_000;
 
@@ -54,11 +54,11 @@ export interface EndedRun {
   readonly command: string;
 }
 
-/** The records of the current night, in memory and on the disk. What was noted survives a kill. */
+/** The records of the current night, in memory and on disk. Recorded results survive a kill. */
 export class Journal {
   readonly folder: string;
   #night: NightRecord;
-  /** Without the bulk of a long night: fresh violations that have no report. */
+  /** Omits violations with fresh seeds and no report, which make up most of a long night. */
   readonly #failures: FailureLine[];
   readonly #repeats: StoredNight['repeats'];
   readonly #before: Ledger;
@@ -89,7 +89,7 @@ export class Journal {
     this.update({ harness: thisProcess() });
   }
 
-  /** Its `failures` leave out what only the ledger needs. */
+  /** The night as stored, except that `failures` omits the lines that only the ledger needs. */
   get stored(): StoredNight {
     return {
       folder: this.folder,
@@ -99,7 +99,7 @@ export class Journal {
     };
   }
 
-  /** With all runs so far. */
+  /** The ledger, including all runs so far. */
   get ledger(): Ledger {
     return enterRepeats(this.#ledgerWriter.read(this.stored), this.#repeats);
   }
@@ -122,9 +122,7 @@ export class Journal {
     saveNight(this.folder, this.#night);
   }
 
-  /**
-   * Notes that a run begins, and gives it a seed if it has none: the next one that suits `request`.
-   */
+  /** Records that a run begins. A job without a seed gets the next seed that suits `request`. */
   begin(next: Omit<Job, 'seed'> & Partial<Pick<Job, 'seed'>>, request?: SeedRequest): Job {
     const { number, firstSeed, running, shard } = this.#night;
     const series = next.why === 'bug' ? 'bugSeeds' : 'seeds';
@@ -264,8 +262,8 @@ export class Journal {
         ? counted
         : { ...counted, reproducer: `${counted.reproducer} without ${avoided}`, avoided };
     const isEvidence = scenario === undefined && !isRepeated;
-    // Outside the simulator, a replay that passes counts like a fresh run.
-    // A replay that fails does not count, because it would overstate the rate.
+    // Outside the simulator, a replay that passes counts like a fresh run. A replay that fails does
+    // not count, because it would overstate the rate.
     const isPassedReplay = job.reproducer && !getTraits(job).isRepeatable && counted.passed > 0;
     const isCounted = (!isRepeated || isPassedReplay) && claim.hasPlantedBug !== true;
     const incidents = result.incidents?.map((incident) => ({
@@ -347,8 +345,8 @@ function isNotable({ verdict, isRepeated, run, doubted }: FailureLine): boolean 
 }
 
 /**
- * A run that has kept its speed and lacks the fast clock has failed at a late date. Shorter runs do
- * not outweigh that.
+ * If a run used a fast clock but reports that feature as missing, it failed at a late date. Shorter
+ * runs must not override that result.
  */
 function addCoverage(
   night: Coverage | undefined,
@@ -359,7 +357,10 @@ function addCoverage(
   return missing ? { ...joined, [FAST_CLOCK]: { missing } } : joined;
 }
 
-/** What is news in the run of a claim that expects a violation. Null if that is all it has. */
+/**
+ * The unexpected findings in a run of a claim that expects a violation. Null if the run has only
+ * the expected violation.
+ */
 function keepRecoveryProblems(result: RunResult): RunResult | null {
   if (!refutesClaim(result)) return result;
   const { facts } = result;

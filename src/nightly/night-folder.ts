@@ -68,14 +68,14 @@ export function readFailures(folder: string): readonly FailureLine[] {
   });
 }
 
-/** @param folder that of a night or of a run */
+/** @param folder the folder of a night or of a run */
 export function readRepeats(folder: string): readonly RepeatLine[] {
   return readJsonLines(join(folder, REPEATS_FILE)) as RepeatLine[];
 }
 
 /**
- * Saves what `repeat` has measured. In a night that has ended, it goes into the record, which CI
- * keeps.
+ * Saves what `repeat` has measured. If the night has ended, the lines go into `night.json`, which
+ * CI keeps.
  *
  * @throws HarnessError if they cannot be written
  */
@@ -141,7 +141,7 @@ export function saveNight(folder: string, night: NightRecord): void {
   writeWhole(join(folder, NIGHT_FILE), `${JSON.stringify(night)}\n`);
 }
 
-/** Replaces all lines, also a last one that a kill cut off. */
+/** Replaces all lines, including a last line that was cut off by a kill. */
 export function saveFailures(folder: string, lines: readonly FailureLine[]): void {
   const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
   writeWhole(join(folder, FAILURES_FILE), text);

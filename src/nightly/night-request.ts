@@ -20,15 +20,15 @@ export interface NightRequest
       | 'shard'
     > {
   readonly results: string;
-  /** The runtimes that it cannot use, each with the reason. */
+  /** The runtimes that the night cannot use, each with the reason. */
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
-  /** Whether the budget is only for the other faults, so that three laps and new bugs extend it. */
+  /** Whether the three laps of the tour and the work on new bugs extend the budget. */
   readonly isExtensible?: boolean;
-  /** Gets the time that such a night will take in all: before its first run, and as that changes. */
+  /** Receives the estimated total time of such a night, before its first run and on each change. */
   readonly onEstimate?: (totalMs: number) => void;
-  /** Called first. A night that is continued has runs already. */
+  /** Called first. A continued night already has runs. */
   readonly onBegin: (night: StoredNight) => void;
   /** Called when a search for the short scenario of a bug begins, which takes minutes. */
   readonly onSearch?: (bug: string) => void;

@@ -9,15 +9,15 @@ import { isMachineError } from './runs/obstacles.ts';
 import { type Lane, Runner, type RunnerRequest } from './runs/runner.ts';
 import { type EarlierRuns, getStrategy } from './strategy.ts';
 
-/** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
+/** After this many consecutive errors with new seeds, a lane starts no more runs. */
 const MAX_ERRORS = 5;
 /**
- * After so many runs in a row that ran short of disk space or memory, the night ends. One may be
- * another program's doing.
+ * The night ends after this many consecutive runs that ran short of disk space or memory. A single
+ * shortage may be caused by another program.
  */
 const MAX_SHORTAGES = 2;
 
-/** The means of a night. */
+/** The options that a night needs to make runs. */
 export interface NightOptions extends RunnerRequest {
   /** Whether new runs in containers may be longer than usual, and the last one shorter. */
   readonly mayStretch?: boolean;
@@ -30,7 +30,7 @@ export interface NightScope {
   findClaim(job: Job): Claim | undefined;
   review(job: Job, claim: Claim): EarlierRuns;
   note(run: EndedRun): void;
-  /** Does a job, of which `run` may be a part. Default: it only runs. */
+  /** Performs a job, which may include calling `run`. Default: only calls `run`. */
   work?(job: Job, claim: Claim, run: () => Promise<RunResult | null>): Promise<RunResult | null>;
 }
 
@@ -38,7 +38,7 @@ export interface NightScope {
 export class Night {
   readonly runner: Runner;
   readonly budget: NightBudget;
-  /** Once it is set, no further run begins. The user's stop and any error set it. */
+  /** Once set, no further run begins. It is set when the user stops the night, and by any error. */
   readonly end: Stop;
   /** Why the night had to end early; null if it did not. */
   failure: string | null = null;
@@ -82,18 +82,18 @@ export class Night {
     this.end.set();
   }
 
-  /** Whether most runs take place there. */
+  /** Whether this is the runtime in which most runs take place. */
   isMain(cluster: Job['cluster']): boolean {
     return this.#request.systems[0].cluster === cluster;
   }
 
-  /** Whether the lengths of new runs follow the time that is left. */
+  /** Whether the lengths of new runs adapt to the remaining time. */
   mayStretch(cluster: Job['cluster']): boolean {
     const isCostly = getTraits({ cluster }).usesContainers && this.isMain(cluster);
     return isCostly && this.#request.mayStretch === true;
   }
 
-  /** The part of the machine's time for runs that belongs to one of them. */
+  /** One run's share of the machine's time for runs. */
   findShare(cluster: Job['cluster']): number {
     return this.isMain(cluster) ? 1 / this.countLanes(cluster) : 0;
   }

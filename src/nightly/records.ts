@@ -24,8 +24,8 @@ import type { RetiredCounts } from './migration/retired-counts.ts';
 import type { Shard } from './shards/shard.ts';
 
 /**
- * Raise it whenever a night or its ledger gains a field that decides a verdict. Older versions then
- * leave such nights alone, instead of dropping that field.
+ * Increase this whenever a night or its ledger gains a field that affects a verdict. Older versions
+ * then leave such nights alone, instead of dropping that field.
  */
 export const NIGHT_FORMAT = 5;
 
@@ -53,9 +53,9 @@ export interface NightRecord {
   readonly fingerprint?: string | undefined;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
-  /** The same without the settings of the checker. */
+  /** Like `version`, but without the settings of the checker. */
   readonly code?: string | undefined;
-  /** The first value of each of its settings. Missing if it has none. */
+  /** The default (first) value of each of the store's settings. Missing if it has no settings. */
   readonly defaults?: Settings | undefined;
   /** The commit of the repository that has the claims; null if there is none. */
   readonly commit: string | null;
@@ -98,21 +98,21 @@ export interface NightRecord {
   readonly firstSeed: number;
   /** How many seeds were assigned to runs of claims. */
   readonly seeds: number;
-  /** How many were assigned to runs for bugs, which have a series of their own. */
+  /** How many seeds were assigned to runs for bugs, which use a separate series. */
   readonly bugSeeds: number;
   /** Runs that were in progress when this was written. A killed night repeats them. */
   readonly running: readonly Job[];
   readonly tallies: readonly Tally[];
-  /** The runs with fresh seeds. Those that showed a bug are in `failures.jsonl`. */
+  /** The counts of runs with fresh seeds. The runs that showed a bug are in `failures.jsonl`. */
   readonly counts: readonly RunCount[];
-  /** `failures.jsonl` has at least so many lines, unless it is damaged. Default: 0 */
+  /** The minimum number of lines in `failures.jsonl`, unless it is damaged. Default: 0 */
   readonly failureLines?: number;
   readonly studies: readonly Study[];
   /** The runs with an incident, by its kind. Missing if there was none. */
   readonly incidents?: readonly RunGroup[];
   /** The severe lines in the logs of its runs. Missing if there was none. */
   readonly logged?: readonly LogWarning[];
-  /** Why it had to end early; null if it did not. Missing at the beginning. */
+  /** Why the night had to end early; null if it did not. Missing at the beginning. */
   readonly failure?: string | null;
   /** The claims as its page showed them when it ended. Missing at the beginning. */
   readonly claims?: readonly RecordedClaim[];
@@ -125,17 +125,17 @@ export interface NightRecord {
   readonly listedBugs?: readonly ListedBug[];
   /** The same for `splitbrain claims`. */
   readonly listedClaims?: readonly RecordedClaim[];
-  /** What its page says, if `repeat` or `shrink` has written that again. For `serve`. */
+  /** The verdict on the night's page, if `repeat` or `shrink` has rewritten it. For `serve`. */
   readonly revised?: Pick<NightRecord, 'verdict' | 'sentence' | 'summary' | 'headline'> | undefined;
   readonly known?: KnownAtStart;
   /** What `repeat` and `shrink` have found since the night ended. */
   readonly repeats?: readonly RepeatLine[];
   /**
-   * What the earlier nights of the store have counted. Only its latest night has this, and those
-   * that have overlapped with it.
+   * What the earlier nights of the store have counted. Only the latest night has a ledger, along
+   * with any nights that overlapped with it.
    */
   readonly ledger?: Ledger | undefined;
-  /** The same in the night before the latest one, in case that one's record gets damaged. */
+  /** The ledger of the second latest night, kept in case the latest night's record is damaged. */
   readonly spareLedger?: Ledger | undefined;
 }
 
@@ -163,7 +163,7 @@ export interface StoredNight {
 export interface RecordDamage {
   /** Its name in the night's folder. */
   readonly file: string;
-  /** Whether the other records have made up for it. */
+  /** Whether the file's contents were recovered from other records. */
   readonly isRecovered: boolean;
 }
 
@@ -179,14 +179,14 @@ export interface LostKnowledge {
 }
 
 /**
- * What `splitbrain.yaml` and Git said about the bugs when a night began. It decides to which bug a
- * failure belongs.
+ * What `splitbrain.yaml` and Git said about the bugs when a night began. This decides which bug a
+ * failure belongs to.
  */
 export interface KnownAtStart {
   /** The names in `knownBugs`. */
   readonly listed: readonly string[];
   readonly fixed: readonly string[];
-  /** Set by `quorum: other`, which answers the doubts about exits with a majority. */
+  /** Set by `quorum: other`, which settles the doubts that are about the store's quorum. */
   readonly mayNeedEachPeer?: true;
   /** The bugs of other branches. Missing if there are none. */
   readonly elsewhere?: readonly string[] | undefined;
@@ -217,11 +217,12 @@ export function isSameStore(a: Omit<Version, 'commit'>, b: Omit<Version, 'commit
 export type SeedRange = readonly [from: number, to: number];
 
 /**
- * What the nights of a store have counted. It has no states: those follow from it, and from Git.
+ * What the nights of a store have counted. It stores no states, because they are derived from the
+ * counts and from Git.
  * @internal
  */
 export interface Ledger {
-  /** Of the last night in it. */
+  /** The number of the last night in the ledger. */
   readonly number: number;
   /** Oldest first. */
   readonly nights: readonly NightEntry[];
@@ -240,7 +241,7 @@ export interface Ledger {
   readonly tested?: Readonly<Record<string, readonly string[]>>;
   /** By claim: what its chains have tried on any version. */
   readonly tried?: Readonly<Record<string, Tried>>;
-  /** Those that runs of claims have used. */
+  /** The seeds that runs of claims have used. */
   readonly seeds: readonly SeedRange[];
   /** What the last night that tested each claim has said about it. */
   readonly claims?: Readonly<Record<string, ShownClaimState>> | undefined;
@@ -251,10 +252,10 @@ export interface NightEntry
   extends Version,
     Pick<NightRecord, 'format' | 'startedAt' | 'verdict' | 'parts' | 'onlyClaim'>,
     Pick<Tally, 'operations' | 'timeMs' | 'withoutServiceMs'> {
-  /** Of its folder. */
+  /** The name of the night's folder. */
   readonly name: string;
   readonly runs: number;
-  /** The state of each claim after it, if it has recorded them. */
+  /** The state of each claim after the night, if the night recorded it. */
   readonly claims?: Readonly<Record<string, ShownClaimState>> | undefined;
   /** By claim: how many runs it took until the first violation. */
   readonly foundAfter: Readonly<Record<string, number>>;
@@ -263,51 +264,54 @@ export interface NightEntry
   /** How many runs showed each bug, by its id. */
   readonly failed: Readonly<Record<number, number>>;
   /**
-   * The bugs that it could have shown and did not, by their ids, each with the passes that have met
-   * each of its needs.
+   * The bugs that the night could have shown but did not, by id. Each has the number of passing
+   * runs that met each of its needs.
    */
   readonly quiet?: Readonly<Record<number, Readonly<Record<string, number>>>> | undefined;
-  /** The ids of the bugs that it reported as not fixed; null if it did not finish. */
+  /** The ids of the bugs that the night reported as not fixed; null if it did not finish. */
   readonly pending: readonly number[] | null;
-  /** The ids of the bugs whose changes its commit did not have. Its passes fix none of them. */
+  /**
+   * The ids of the bugs that belonged to other branches. The night's passing runs do not count
+   * towards verifying their fixes.
+   */
   readonly elsewhere?: readonly number[] | undefined;
-  /** With `--claim`: the ids of the bugs about which it says nothing. */
+  /** With `--claim`: the ids of the bugs that the night did not test. */
   readonly skipped?: readonly number[] | undefined;
   /** Set if the ledger lacks something that was known after this night. */
   readonly lost?: LostKnowledge | undefined;
-  /** What `repeat` has tested after it. */
+  /** The versions that `repeat` tested after the night. */
   readonly repeats: readonly Version[];
 }
 
 /**
- * What decides which failures a bug takes in. No ledger stores this, because it follows from the
- * `known` of the night that is entered.
+ * The flags that decide which failures a bug matches. The ledger does not store them, because they
+ * are derived from the `known` field of the night that is being entered.
  * @internal
  */
 interface BugStanding {
   /** Whether `knownBugs` lists it. */
   readonly isListed?: boolean;
-  /** Whether it is replaced, or was fixed when the night began and has not shown since. */
+  /** Whether the bug was replaced, or was fixed when the night began and has not occurred since. */
   readonly isOver?: boolean;
 }
 
-/** The failures of a store that count as one mistake, over all its claims and nights. */
+/** The failures of a store that count as one defect, across all its claims and nights. */
 export interface Bug extends BugStanding {
   readonly id: number;
   /** Such as `stale-read`. It follows from the first symptom, and never changes. */
   readonly name: string;
-  /** What it is called where another of its symptoms came first. */
+  /** The names that the bug would have if another of its symptoms had come first. */
   readonly aliases: readonly string[];
   /** Empty as long as only the key of its finding is known. */
   readonly symptoms: readonly Symptom[];
   readonly group?: NonNullable<FoundSymptom['group']>;
-  /** Set once it has left data wrong at the end of a run: the names of those symptoms. */
+  /** The names of the symptoms that left data wrong at the end of a run. Missing if none did. */
   readonly lastingNames?: readonly string[];
   /** The names of all its symptoms that are wrong answers. */
   readonly answerNames?: readonly string[];
   /** The kinds of its symptoms that a scenario has shown. @internal */
   readonly inScenarios?: readonly string[] | undefined;
-  /** Set if the store may not be to blame: the reason for that. */
+  /** The reason why the store may not be to blame. Set only for a doubt. */
   readonly doubt?: Doubt;
   /** The claim and the key of its first finding. */
   readonly claim: string;
@@ -316,36 +320,40 @@ export interface Bug extends BugStanding {
   /** The versions on which it has shown, oldest first. */
   readonly showedOn: readonly string[];
   /**
-   * Set if those cannot be compared with later versions. The next one that a night tests counts as
-   * having it.
+   * Set if the versions in `showedOn` cannot be compared with later ones. The next version that a
+   * night tests then counts as having the bug.
    * @internal
    */
   readonly awaitsVersion?: true;
   /**
-   * The start of the night in which it came or came back, and of the last one that saw it; ISO 8601.
+   * The start of the night in which the bug first appeared or returned, and of the last night that
+   * saw it; ISO 8601.
    */
   readonly since: string;
   readonly lastSeen: string;
   /** The kinds of fault that all its failures had. Missing if none has recorded them. */
   readonly faults?: readonly FaultKind[] | undefined;
-  /** The same for its failures that had the faults of none of its scenarios. @internal */
+  /**
+   * Like `faults`, but only for the failures that followed none of the bug's triggers.
+   * @internal
+   */
   readonly strayFaults?: readonly FaultKind[] | undefined;
   /** Its failures with the fewest kinds of fault. Its scenarios must explain each. @internal */
   readonly failedRuns?: readonly FailedRun[] | undefined;
   /** The other features that all its failures had. */
   readonly uses?: Needs | undefined;
   /**
-   * The last few cells in which it has shown. Chance would not bring them back, so the runs that
-   * verify a fix begin with them.
+   * The last few cells in which the bug occurred. Random runs would rarely hit them again, so the
+   * runs that verify a fix begin with them.
    * @internal
    */
   readonly cells?: readonly string[] | undefined;
   /**
-   * Whether `allowedExits` has covered all its runs on the last version on which a night saw it.
+   * Whether `allowedExits` covered all the bug's runs on the last version where a night saw it.
    * @internal
    */
   readonly isAllowed?: true | undefined;
-  /** The last version on which it has failed a run of a night. @internal */
+  /** The last version on which the bug made a run of a night fail. @internal */
   readonly unallowedOn?: string;
   /**
    * Set if it has come back while it was listed. Its symptom then belongs to a new bug.
@@ -356,13 +364,19 @@ export interface Bug extends BugStanding {
   readonly returnedIn?: string;
   /** Whether it has come back after a quiet night, while it was listed. @internal */
   readonly wasAway?: boolean;
-  /** The versions on which it was fixed with scenarios or rules that are gone. @internal */
+  /**
+   * The versions on which the bug was verified as fixed by scenarios or rules that are now gone.
+   * @internal
+   */
   readonly fixedOn?: readonly string[];
-  /** The name of the listed bug that has its symptom. @internal */
+  /** The name of the listed bug that has the same symptom. @internal */
   readonly resembles?: string;
-  /** Set if it was named after brief wrong answers, and has since left data wrong. @internal */
+  /**
+   * Set if the bug was named after transient wrong answers, and has since left data wrong.
+   * @internal
+   */
   readonly hasGotWorse?: true;
-  /** No shorter run is known to show it. */
+  /** The shortest run length that is known to show the bug. */
   readonly minDurationMs?: number | undefined;
   /** The claims whose random runs have shown it, and its scenarios, oldest first. */
   readonly reproducers: readonly Reproducer[];
@@ -376,7 +390,7 @@ export interface Bug extends BugStanding {
   readonly studiedOn?: string | undefined;
   /** Whether its last search has found no scenario. @internal */
   readonly hasResisted?: boolean | undefined;
-  /** The result of its last search. Its `run` begins with the folder of a night. */
+  /** The result of the bug's last search. The path in `run` begins with a night's folder. */
   readonly simplest?: Study['simplest'] | undefined;
 }
 
@@ -396,7 +410,7 @@ export interface FailedRun extends Pick<FailureFacts, 'faults'> {
   readonly example?: ShrinkableRun | undefined;
 }
 
-/** As much of an example as a search needs. */
+/** The fields of an example that a search needs. */
 export type ShrinkableRun = Pick<
   Example,
   | 'claim'
@@ -412,13 +426,13 @@ export type ShrinkableRun = Pick<
   | 'searches'
 >;
 
-/** A bug while a night is added to the ledger. */
+/** A mutable bug, used while a night is added to the ledger. */
 export type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
 
 /** The runs of one reproducer on one version of the store. */
 export interface Sample extends Omit<RunCount, 'without'> {
   readonly version: string;
-  /** The features for lack of which valid runs are not in `passed`. */
+  /** The features that some valid runs lacked, which excludes those runs from `passed`. */
   readonly lacked?: readonly string[];
   /** How many showed the bug. */
   readonly failed: number;
@@ -427,11 +441,11 @@ export interface Sample extends Omit<RunCount, 'without'> {
 /** What the runs of one claim on one version add up to. */
 export interface ClaimEvidence {
   readonly version: string;
-  /** Its examples begin with the folder of their night. */
+  /** The paths of the tally's examples begin with the folder of their night. */
   readonly tally: Tally;
   /**
-   * What its last night has left open: a rule that seemed broken, or a function that no longer
-   * works.
+   * What the claim's last night left unresolved: a rule that seemed broken, or a function that no
+   * longer works.
    */
   readonly doubt?: string | undefined;
 }
@@ -444,7 +458,7 @@ export interface RunError {
   readonly since: string;
   /** The name of the folder of the night that has its runs. */
   readonly night: string;
-  /** One for each of the first few seeds, and one with a report. */
+  /** One line for each of the first few seeds, and one line that has a report. */
   readonly lines: readonly [FailureLine, ...FailureLine[]];
   readonly seeds: number;
   /** `failed` of the `runs` with these seeds ended with an error. */
@@ -460,9 +474,9 @@ export interface Job {
   readonly seed: number;
   /** In the time of the cluster. A seed that failed is run again with the same length. */
   readonly durationMs: number;
-  /** `study` shrinks a failed run. `bug` gives a scenario or a claim of a bug a fresh seed. */
+  /** `study` shrinks a failed run. `bug` runs a bug's scenario or claim with a fresh seed. */
   readonly why: 'failed before' | 'study' | 'bug' | 'expected violation' | 'evidence' | 'new seed';
-  /** Of a usual run of the claim. Default: that of its reproducer, or else of the store. */
+  /** The clock speed of a usual run. Default: the reproducer's speed, or else the store's. */
   readonly speed?: number | undefined;
   /** For a study: the name of its bug. */
   readonly bug?: string;
@@ -470,19 +484,19 @@ export interface Job {
   readonly night?: string;
   /** Missing for a usual run of the claim. */
   readonly reproducer?: Reproducer | undefined;
-  /** Set if its night chooses its chains, and not its seed alone. @internal */
+  /** Set if the night, rather than the seed alone, chooses the run's chains. @internal */
   readonly chains?: Pick<ChainOrders, 'faults' | 'cells' | 'lane' | 'avoids'> | undefined;
   /**
-   * Set if it plays a part of the tour. Then it ends when it has done so, or at this limit, and
-   * `durationMs` is the length of the usual runs with which it counts.
+   * Set if the run plays part of the tour. It then ends when it has played that part, or at
+   * `limitMs`, and `durationMs` is the length of the usual runs that it is counted with.
    * @internal
    */
   readonly tour?: TourOrders & { readonly limitMs: number };
-  /** For the replay of such a run: as in its result. @internal */
+  /** For the replay of such a run: the `played` field of its result. @internal */
   readonly played?: unknown;
 }
 
-/** A run; without seed and length if it is a new one. */
+/** A planned run. A new run has no seed or length yet. */
 export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> &
   Partial<Job> & {
     /** How many faults of each kind it should have. */
@@ -496,7 +510,7 @@ export function findScenarioId({ reproducer }: Pick<Job, 'reproducer'>): string 
   return reproducer?.file === undefined ? undefined : reproducer.id;
 }
 
-/** Names a run, as a job, a line or a study. */
+/** A key that identifies a run, given its job, failure line or study. */
 export function seedKey(
   run: Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 'scenario'> & Pick<Job, 'reproducer'>,
 ): string {
@@ -523,13 +537,13 @@ export interface Reproducer
   readonly trigger?: readonly FaultKind[] | undefined;
   /** The kinds of fault of a scenario without a trigger, if they are known. */
   readonly faults?: readonly FaultKind[] | undefined;
-  /** A run passes only if so many of its rounds took effect. Default: 0 */
+  /** A run passes only if at least this many of its rounds took effect. Default: 0 */
   readonly minRounds?: number;
 }
 
 /** The runs of one reproducer with fresh seeds. @internal */
 export interface RunCount {
-  /** Its id. */
+  /** The id of the reproducer. */
   readonly reproducer: string;
   /** For the usual runs of a claim: the id that they share with those of other lengths. */
   readonly claimId?: string;
@@ -541,31 +555,32 @@ export interface RunCount {
   /** The kinds of fault that these runs have left out, because they trigger a known bug. */
   readonly avoided?: readonly FaultKind[];
   /**
-   * In how many of those each kind of fault had an effect, and each combination that a known bug
-   * needs, such as `ambush+power-cut`. The empty key counts all whose faults were recorded.
+   * In how many passing runs each kind of fault had an effect, and each combination that a known
+   * bug needs, such as `ambush+power-cut`. The empty key counts all passing runs whose faults were
+   * recorded.
    */
   readonly withFaults?: Readonly<Record<string, number>>;
-  /** For each other feature that a known bug needs: how many of those lacked it. */
+  /** For each other feature that a known bug needs: how many passing runs lacked it. */
   readonly without?: Readonly<Record<string, number>>;
 }
 
 /** What a night has learned from one failed run. @internal */
 export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 'scenario'> {
   /**
-   * The bug for which a run outside the simulator was shrunk. In it, that is the bug of its first
-   * finding.
+   * Outside the simulator: the bug for which the run was shrunk. In the simulator, the study is for
+   * the bug of the run's first finding.
    */
   readonly bug?: string;
-  /** Set if that bug was away before, so that this is another one: its entry in `knownBugs`. */
+  /** The bug's entry in `knownBugs`, if the bug had disappeared and this is therefore a new bug. */
   readonly replaces?: string | undefined;
   /** The run's own scenario, and the simplest one if the run was shrunk. */
   readonly reproducers: readonly Reproducer[];
   readonly simplest?: {
-    /** The folder of that run, in that of the night. */
+    /** The folder of the minimal run, relative to the night's folder. */
     readonly run: string;
     readonly seed: number;
     readonly faults: readonly FaultKind[];
-    /** Whether it needs each of these faults. If not, the search ran out of time. */
+    /** Whether each of these faults is needed. If not, the search ran out of time. */
     readonly isMinimal: boolean;
   };
 }
@@ -581,7 +596,7 @@ export interface RepeatLine extends Sample, RetiredCounts, Partial<Omit<Version,
   readonly isReproduced: boolean;
   /** The kinds of fault before each of these random runs that showed it. */
   readonly failedAfter?: readonly (readonly FaultKind[])[];
-  /** Set if it has shown although it was gone. */
+  /** Set if the bug occurred again after it had disappeared. */
   readonly hasReturned?: boolean;
   /**
    * A scenario that the user has written or shrunk, once it has shown the bug, and the kinds of
@@ -618,19 +633,19 @@ export interface Tally {
    * @internal
    */
   readonly avoided?: readonly FaultKind[] | undefined;
-  /** What the runs with a violation have tested besides. @internal */
+  /** What the runs with a violation have tested. @internal */
   readonly spoiled?: Pick<Tally, 'operations' | 'timeMs' | 'faults'> | undefined;
-  /** Only valid runs count for these. */
+  /** Only valid runs count towards `operations`, `timeMs` and `faults`. */
   readonly operations: number;
   readonly timeMs: number;
   readonly faults: ByKind<number>;
   /** Missing without a valid run. */
   readonly situations?: SituationCounts | undefined;
-  /** Missing unless a valid run has watched them. */
+  /** Missing unless a valid run has watched for crash points. */
   readonly crashPoints?: PointCounts | undefined;
   /** What the chains of any run have tried. @internal */
   readonly tried?: Tried | undefined;
-  /** What older versions have counted instead. It is only kept. @internal */
+  /** What older versions counted instead of `tried`. It is preserved, but not used. @internal */
   readonly pairs?: Readonly<Record<string, number>> | undefined;
   /** The cases of Raft's rules. Missing without a valid run that has events of Raft. */
   readonly rules?: CasesByRule | undefined;
@@ -646,7 +661,7 @@ export interface Tally {
  */
 export interface RunGroup extends Pick<RunResult, 'what' | 'sentence' | 'summary' | 'run'> {
   readonly runs: number;
-  /** The first few. */
+  /** The seeds of the first few runs. */
   readonly seeds: readonly number[];
   readonly command: string | null;
 }
@@ -663,14 +678,14 @@ export interface RunResult {
   readonly facts?: FailureFacts | undefined;
   /** The facts that each kind of allowed or known exit would have as a violation. @internal */
   readonly allowedExits?: readonly FailureFacts[];
-  /** What the nodes did only after their trial, and got further faults for. @internal */
+  /** Node activity that the trial missed, and for which further faults were added. @internal */
   readonly lateActivity?: NodeActivity;
-  /** Those that were checked and got an answer. Only they are evidence. */
+  /** The operations that were checked and got an answer. Only these count as evidence. */
   readonly operations: number;
-  /** All that were checked, as in its sentence. Default: `operations` @internal */
+  /** All checked operations, as reported in `sentence`. Default: `operations` @internal */
   readonly checked?: number;
   readonly timeMs: number;
-  /** Less than that, if it has ended early. @internal */
+  /** The time actually played, which is less than `timeMs` if the run ended early. @internal */
   readonly playedMs?: number;
   /** If its scenario varies its timing: the rounds in which each step took effect. @internal */
   readonly tries?: number;
@@ -692,16 +707,17 @@ export interface RunResult {
    * @internal
    */
   readonly rounds?: number;
-  /** The cells in which it may have gone wrong. @internal */
+  /** The cells that may have caused the failure. @internal */
   readonly cells?: readonly string[] | undefined;
   /**
-   * Set if it could not try the cells in which bugs have shown, so that its pass fixes none.
+   * Set if the run could not try the cells in which bugs occurred. It then does not count towards
+   * verifying a fix.
    * @internal
    */
   readonly hasMissedCells?: true;
   /**
-   * If a night has chosen its chains: the contents of the scenario file that plays them again.
-   * That of a failed tour may lack the chains that are no suspects.
+   * If a night chose the run's chains: the contents of the scenario file that replays them. For a
+   * failed run of the tour, the file may omit chains that are not suspected.
    * @internal
    */
   readonly played?: unknown;
@@ -720,7 +736,7 @@ export interface RunResult {
   readonly speed?: number;
   readonly doubted?: DoubtFacts;
   readonly incidents?: readonly Incident[];
-  /** The name of the run's folder in that of the night; null if it was not kept. */
+  /** The name of the run's folder within the night's folder; null if it was not kept. */
   readonly run: string | null;
 }
 
@@ -735,17 +751,17 @@ export interface DoubtFacts extends Pick<FailureFacts, 'faults'> {
 
 /** What identifies the bug behind a violation. @internal */
 export interface FailureFacts {
-  /** Of the first finding, with its details. */
+  /** The symptom of the first finding, with its details. */
   readonly symptom: Symptom;
-  /** Of all findings. */
+  /** The symptoms of all findings. */
   readonly symptoms?: readonly FoundSymptom[] | undefined;
   /** The keys of all its findings. */
   readonly findings: readonly string[];
-  /** The kinds of fault that had begun before it, except those without an effect. */
+  /** The kinds of fault that began before the violation, except those without an effect. */
   readonly faults: readonly FaultKind[];
   /** The other features that a run may need to show it. */
   readonly uses?: Needs;
-  /** When it went wrong, and its planned length. */
+  /** When the run went wrong, and the run's planned length. */
   readonly time?: { readonly atMs: number; readonly ofMs: number };
 }
 
@@ -780,7 +796,8 @@ export interface FailureLine
   /** Set if its seed had run before, so that it says nothing about a rate. */
   readonly isRepeated?: true;
   /**
-   * Set if it is about an exit of a known bug, which `allowedExits` has kept from failing the run.
+   * Set if the line is about a known bug's exit that did not fail the run because of
+   * `allowedExits`.
    */
   readonly isAllowed?: true;
   /** The command that repeats the run. */

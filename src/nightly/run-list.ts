@@ -17,7 +17,7 @@ const RUNS_FILE = 'runs.jsonl';
 export interface RunLine extends NightRun {
   /** `caught`: it had the violation that its claim expects. */
   readonly verdict: Verdict | 'caught';
-  /** The name of its folder in that of the night; null if it was not kept. */
+  /** The name of the run's folder within the night's folder; null if it was not kept. */
   readonly run: string | null;
 }
 
@@ -30,7 +30,7 @@ interface EndedJob {
 }
 
 /**
- * @param bugs the names of those that the run has shown
+ * @param bugs the names of the bugs that the run has shown
  * @throws HarnessError if the list cannot be written
  */
 export function appendRun(
@@ -81,7 +81,7 @@ export function saveRuns(folder: string, lines: readonly RunLine[]): void {
 /**
  * What a night has done, without its self-checks.
  *
- * @param tallies those of its claims that should hold. They stand in if the list lacks runs
+ * @param tallies the tallies of the claims that should hold, which are used if `lines` lacks runs
  */
 export function countTotals(lines: readonly RunLine[], tallies: readonly Tally[]): NightTotals {
   const own = lines.filter(({ purpose }) => purpose !== 'self-check');

@@ -9,8 +9,8 @@ import { type RunLine, readRuns } from './run-list.ts';
 /** A run in a results folder. */
 export interface MarkedRun extends ListedRun {
   /**
-   * Whether it was set up to fail. If it came across an outage or a crash instead, it counts like
-   * any run.
+   * Whether the run was set up to fail. If it hit an outage or a crash instead, it counts like any
+   * other run.
    */
   readonly isSelfCheck: boolean;
   /** The names of the bugs that its night has filed it under. */
@@ -41,7 +41,8 @@ export function listMarkedRuns(results: string): readonly MarkedRun[] {
 }
 
 /**
- * The folders of the self-checks of a night. Its record has some, even if its list of runs is gone.
+ * The folders of a night's self-checks. The night's record names some of them, even if its list of
+ * runs is gone.
  */
 function listSelfChecks(folder: string, lines: readonly RunLine[]): readonly string[] {
   const { claims = [], tallies = [] } = readNightFolder(folder)?.night ?? {};

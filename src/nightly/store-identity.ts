@@ -51,7 +51,7 @@ export function locateStore({ folder, night }: NightInFolder): string | null | u
   }
 }
 
-/** Equal for the nights of one store. */
+/** A key that is equal for all nights of one store. */
 export function identifyStore(stored: NightInFolder): string {
   const { node, system } = stored.night;
   if (node !== undefined) return resolveNightCommand(stored).real;
@@ -59,8 +59,8 @@ export function identifyStore(stored: NightInFolder): string {
 }
 
 /**
- * Whether a night tested this store. A `splitbrain.yaml` keeps its nights under any name. If
- * nothing shows which of a user's stores a night tested, the name is all there is.
+ * Whether a night tested this store. A `splitbrain.yaml` keeps its nights even if the store is
+ * renamed. If the night's `splitbrain.yaml` cannot be located, only the names are compared.
  */
 export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
   if (store.node !== undefined) return isNightOfProgram(store.node, stored);
@@ -75,14 +75,15 @@ export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean 
 export function isNightOfProgram(node: string, stored: NightInFolder): boolean {
   if (stored.night.node === undefined) return false;
   const [tested, own] = [resolveNightCommand(stored), resolveCommand(node)];
-  // If the night's files are not there, its spelling is all there is.
+  // If the night's files are missing, only the spelling of the commands can be compared.
   const form = tested.fileCount < own.fileCount ? 'spelled' : 'real';
   return isSameCommand(tested[form], own[form]);
 }
 
 /**
- * Whether a night may have tested this store in another place: the store has the night's code, and
- * the night's own store is no longer there. A `splitbrain.yaml` also succeeds `--node`.
+ * Whether a night may have tested this store at another location: the store has the night's code,
+ * and the night's own store is no longer there. A `splitbrain.yaml` can also take over the nights
+ * of `--node`.
  */
 export function wasNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
   const { system, node, fingerprint } = stored.night;
@@ -104,14 +105,14 @@ export function wasNightOf(store: StoreIdentity, stored: NightInFolder): boolean
 
 /** A command in a form that is only for comparing. */
 interface ResolvedCommand {
-  /** Each file that is there has its real path. */
+  /** The command with the real path of each file that exists. */
   readonly real: string;
   /** The paths are only normalized, as from `./a` to `a`. */
   readonly spelled: string;
   readonly fileCount: number;
 }
 
-/** A night that does not say where its command ran is taken to have run it here. */
+/** If a night does not record where its command ran, the current folder is assumed. */
 function resolveNightCommand({ folder, night }: NightInFolder): ResolvedCommand {
   const { node = '', nodeFolder } = night;
   return resolveCommand(node, nodeFolder ? resolve(realpathSync(folder), nodeFolder) : '.');

@@ -110,7 +110,7 @@ export class StoreScope implements NightScope {
   review(job: Job, claim: Claim): EarlierRuns {
     const { why, reproducer, chains } = job;
     const { journal } = this.#tonight;
-    // A bug that this scenario was made for is what the run looks for.
+    // A bug that this scenario was made for hides nothing, because the run is looking for it.
     const hides = ({ bug, state, evidence }: BugStatus) =>
       bug.group === 'answer' &&
       (state === 'open' || state === 'not reproduced') &&
@@ -150,7 +150,7 @@ export class StoreScope implements NightScope {
     return assessNight(this.#tonight.journal.pastNights, this.#tonight.request);
   }
 
-  /** Adds the kinds of fault that runs get because of what the trial has missed. */
+  /** Adds the kinds of fault that apply because of node activity that the trial missed. */
   #reviseKinds(activity: NodeActivity): void {
     const { request, journal } = this.#tonight;
     const [system] = request.systems;

@@ -18,9 +18,9 @@ import { findScenarioId } from './records.ts';
 import type { Lane, Lessons, Runner } from './runs/runner.ts';
 import { PLAYED_BUDGET_MS, type PlayedOutcome, shrinkPlayed } from './runs/shrink-played.ts';
 
-/** The longest search for the simplest run with a violation in the simulator. */
+/** The time limit for shrinking a run with a violation in the simulator. */
 const SHRINK_MS = 60_000;
-/** No such search takes more than this part of a short night. */
+/** The largest share of a short night that one such search may take. */
 const SHRINK_SHARE = 0.25;
 /** The part of the time that the searches and runs for bugs may take. */
 export const BUG_SHARE = 0.5;
@@ -41,7 +41,7 @@ interface NightParts {
 
 /** What the earlier runs of a night mean for the next one. */
 export interface EarlierRuns extends Lessons {
-  /** Where the runs are that were kept. */
+  /** The folder that holds the kept runs. */
   readonly folder: string;
   readonly kept: readonly Pick<FailureLine, 'run'>[];
   /** The kinds of failure that have a report. */
@@ -54,21 +54,21 @@ export interface EarlierRuns extends Lessons {
   hasOtherBug(): boolean;
 }
 
-/** What a night does differently if a seed repeats its run. */
+/** The behaviour of a night that depends on whether a seed reproduces its run. */
 interface Strategy {
   /** How often a seed that has ended with an error is run again. */
   readonly repetitions: number;
-  /** After so many runs without an expected violation, the night is an error. */
+  /** After this many runs without the expected violation, the night's verdict is `error`. */
   readonly maxExpectedRuns: number;
   /** Whether runs are so few that their seeds are chosen for the faults that they draw. */
   readonly choosesSeeds: boolean;
   /** Whether the violation of a killed run counts, because that run cannot be made again. */
   readonly keepsEvidence: boolean;
-  /** The verdicts after which the records of a run stay. */
+  /** The verdicts for which the records of a run are kept. */
   listKeptVerdicts(job: Job, claim: Claim, earlier: EarlierRuns): readonly Verdict[];
   /** Whether a run ends soon after its first wrong answer. */
   windsDown(earlier: EarlierRuns): boolean;
-  /** Follows each job: it keeps the scenario of a failure, and shrinks it if the job is a study. */
+  /** Runs after each job. Keeps the scenario of a failure, and shrinks it if the job is a study. */
   followUp(job: Job, claim: Claim, failedRun: string | null, night: NightParts): Promise<void>;
 }
 
@@ -78,7 +78,7 @@ export function getStrategy(lane: Lane): Strategy {
 }
 
 /**
- * Any run can be made again, so few are kept, and one try decides whether a simpler run fails too.
+ * Any run can be reproduced, so few are kept, and one try shows whether a simpler run fails too.
  */
 const SEEDED: Strategy = {
   repetitions: 1,
@@ -101,7 +101,7 @@ const SEEDED: Strategy = {
   },
 };
 
-/** No run can be made again, so each failure is evidence, and a scenario has a rate. */
+/** No run can be reproduced, so each failure is evidence, and a scenario has a failure rate. */
 const STATISTICAL: Strategy = {
   repetitions: 3,
   maxExpectedRuns: 10,

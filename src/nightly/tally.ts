@@ -10,7 +10,7 @@ import type { Claim } from './claims/claim.ts';
 import { encodeConditions } from './claims/claim.ts';
 import type { FailureLine, RunGroup, RunResult, Tally } from './records.ts';
 
-/** So many seeds are kept for each reason of inconclusive runs. */
+/** The number of seeds that are kept for each reason why runs were inconclusive. */
 const MAX_SEEDS = 20;
 
 export function emptyTally(claim: Claim): Tally {
@@ -73,7 +73,7 @@ export function listLostFunctions(
 }
 
 /**
- * Adds a run. Only a valid one is evidence, but the chains of any run count.
+ * Adds a run. Only a valid run is evidence, but the chains of any run count.
  *
  * @param tested as in the ledger
  */
@@ -122,8 +122,8 @@ export function withRun(
 }
 
 /**
- * Adds a run that repeats a failure. It is no evidence, but its operations were checked and its
- * faults were tried.
+ * Adds a run that replays a failure. The run is not evidence, but its operations were checked and
+ * its faults were tried.
  */
 export function withReplay(tally: Tally, { operations, faults }: RunResult): Tally {
   const drawn = [...new Set([...(tally.drawn ?? []), ...Object.keys(faults).map(toKind)])];
