@@ -32,10 +32,10 @@ const NO_RUN = {
 };
 
 /**
- * Applies and undoes what faults do to a cluster. If two faults do the same thing to a node, it
- * lasts until both are over. Changes to the same node, to the same clock and to the links run in
- * the order of the calls, so the start of one fault cannot race with the end of another. Changes to
- * different nodes do not wait for each other.
+ * Applies and undoes what faults do to a cluster. If two faults do the same thing to a node, the
+ * change lasts until both are over. Changes to the same node, to the same clock and to the links
+ * run in the order of the calls, so the start of one fault cannot race with the end of another.
+ * Changes to different nodes do not wait for each other.
  */
 export class Changes {
   readonly operator: Operator;
@@ -53,17 +53,17 @@ export class Changes {
   readonly #stalls = new Map<string, number>();
   readonly #down = new Overlaps<NodeId, Kill | 'shutDown'>(String);
   readonly #stops: { readonly nodes: readonly NodeId[]; readonly atNs: number }[] = [];
-  /** For each node, what draws the seeds of its torn power cuts. */
+  /** For each node, the generator of the seeds for its torn power cuts. */
   readonly #tears: ReadonlyMap<NodeId, Random>;
   /** For each node, the number of its restarts that have not returned yet. */
   readonly #restarts = new Map<NodeId, number>();
   readonly #paused = new Overlaps<NodeId, 'pause'>(String);
   /** The latest skew of a node counts. */
   readonly #skews = new Overlaps<NodeId, Skew>(String);
-  /** The last change requested, by what it changes: `life 3`, `clock 3`. */
+  /** The last change in each queue, keyed by what the queue changes: `life 3`, `clock 3`. */
   readonly #queues = new Map<string, Promise<void>>();
 
-  /** @param deadline how long an operator may give orders. Default: without end */
+  /** @param deadline how long an operator may give orders. Default: no limit */
   constructor(
     cluster: Cluster,
     deadline: OrderDeadline = NO_DEADLINE,
@@ -122,14 +122,14 @@ export class Changes {
     return isTorn && this.#cluster.tornPowerCut ? 'tornPowerCut' : 'powerCut';
   }
 
-  /** Only if the cluster has crash points. */
+  /** Requires a cluster with crash points. */
   makePointAmbush(orders: AmbushOrders): PointAmbush {
     return new PointAmbush(orders, this.#ambushGround);
   }
 
   /**
-   * A trap for a stalled disk. It gives up soon after it has begun to take any point, but not
-   * before `patienceMs`.
+   * Creates a trap for a stalled disk. The trap gives up one election timeout after it starts to
+   * accept every point, but not before `patienceMs`.
    */
   makePointTrap(orders: TrapOrders, patienceMs: number): PointTrap {
     const { clock } = this.#cluster;
@@ -169,7 +169,7 @@ export class Changes {
     onTorn?: (files: readonly TornFile[]) => void,
   ): Promise<void> {
     const running = this.#beginDown(fault, nodes, how);
-    // A restart that is held at a crash point would not end before its node does.
+    // A restart that is held at a crash point cannot finish before the kill, so do not wait for it.
     for (const node of running) {
       if (this.isRestarting(node) && this.#cluster.getCrashPoints?.(node)?.held)
         this.#queues.delete(`life ${node}`);
@@ -238,8 +238,8 @@ export class Changes {
   }
 
   /**
-   * Returns a function that says when a fault has first stopped a node, from now on. Infinite if
-   * none has.
+   * Returns a function that gives the first time from now on at which a fault stopped a node:
+   * `Infinity` if no fault has, and `-Infinity` if the node is already down.
    */
   watchStops(): (node: NodeId) => number {
     const down = this.#cluster.nodes.filter((node) => this.isDown(node));

@@ -21,7 +21,9 @@ interface DamageOrder {
   readonly force?: boolean | undefined;
 }
 
-/** One might be a write that changes nothing, and that a store answers without its log. */
+/**
+ * A single write is not enough: it might change nothing, so that the store answers without its log.
+ */
 const ENOUGH_WRITES = 3;
 const PATIENCE = { minMs: 10_000, elections: 10 };
 const POLL_MS = 50;
@@ -40,11 +42,12 @@ export class Damages {
   }
 
   /**
-   * No Raft survives a majority of a node that has forgotten and nodes that never knew. So the
-   * others must first take writes without the victim: then a majority of them has all that it had.
+   * Raft loses data if a node that has forgotten entries forms a majority with nodes that never had
+   * them. So the other nodes must first accept writes without the victim, which proves that a
+   * majority has everything that the victim had.
    *
    * @param crash must keep the node down until this is done
-   * @returns a phrase that says why, if nothing was damaged
+   * @returns the reason as a phrase, if nothing was damaged
    */
   async apply(
     node: NodeId,

@@ -11,7 +11,7 @@ import type { Cluster, Link, Loss } from '../../contract/system.ts';
 import { type LinkStream, listStreams, streamName } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
 
-/** The part of a cluster that faults of links use. */
+/** The part of a cluster that link faults use. */
 interface LinkControls
   extends Pick<Cluster, 'clock'>,
     CanCutLinks,
@@ -23,9 +23,7 @@ interface LinkControls
 
 /** How links heal after a fault that stopped their traffic. */
 interface Stop {
-  /**
-   * When a link heals, each of its connections carries data again after a random part of this time.
-   */
+  /** When a link heals, each of its connections resumes after a random delay of up to this time. */
   readonly returnJitterMs?: number | undefined;
 }
 
@@ -48,7 +46,7 @@ const USUAL_FLIGHT_MS = 40;
 interface StreamEffect {
   readonly stream: LinkStream;
   readonly kind: LinkEffect['kind'];
-  /** Of the messages that it affects. Default: all. */
+  /** The type of message that is affected. Default: all. */
   readonly type?: string | undefined;
 }
 
@@ -62,9 +60,11 @@ export class LinkChanges {
   readonly #overlaps = new Overlaps<StreamEffect, LinkEffect>(
     ({ stream, kind, type = '' }) => `${kind} ${streamName(stream)} ${type}`,
   );
-  /** When the last message of a stream that was slow or unreliable has arrived. */
+  /** For each stream that was slow or lossy, the time by which its last late message arrives. */
   readonly #lateUntilNs = new Map<string, number>();
-  /** When each stream has released its last held message, which a jitter can delay. */
+  /**
+   * For each stream, the time by which its last held message is released. Jitter can delay that.
+   */
   readonly #heldUntilNs = new Map<string, number>();
   #last: Promise<void> = Promise.resolve();
 
@@ -111,12 +111,12 @@ export class LinkChanges {
     return (await this.#cluster.countHeld?.(listStreams(links), type)) ?? 0;
   }
 
-  /** Everything that a fault affects at the moment. */
+  /** The streams that a fault affects at the moment. */
   listStreams(fault: string): readonly LinkStream[] {
     return this.#overlaps.listItems(fault).map(({ stream }) => stream);
   }
 
-  /** Everything that any fault affects at the moment. */
+  /** The streams that any fault affects at the moment. */
   listAffected(): readonly LinkStream[] {
     return this.#overlaps.listAll().map(({ stream }) => stream);
   }
@@ -127,8 +127,8 @@ export class LinkChanges {
   }
 
   /**
-   * When everything that is on its way on these streams has arrived. On slow ones, that may be long
-   * after a cut.
+   * The time by which all messages in flight on these streams will have arrived. On slow streams,
+   * that may be long after a cut.
    */
   quietFromNs(streams: readonly LinkStream[]): number {
     const nowNs = this.#cluster.clock.nowNs();
@@ -149,8 +149,8 @@ export class LinkChanges {
   }
 
   /**
-   * Those of these streams on which a hold keeps messages. In the simulator, a later cut does not
-   * stop them.
+   * The subset of `streams` on which messages are held. In the simulator, a later cut does not stop
+   * those messages.
    */
   listHeld(streams: readonly LinkStream[]): readonly LinkStream[] {
     return streams.filter(
@@ -160,13 +160,13 @@ export class LinkChanges {
     );
   }
 
-  /** Those of these streams on which older data still waits for its receiver. */
+  /** The subset of `streams` on which older data is still waiting for its receiver. */
   async listBacklogs(streams: readonly LinkStream[]): Promise<readonly LinkStream[]> {
     const links = (await this.#cluster.listBacklogs?.(streams)) ?? [];
     return streams.filter((stream) => links.includes(stream));
   }
 
-  /** Ends what a fault does to these links. Its others stay as they are. */
+  /** Ends what a fault does to these links. The fault's other links stay as they are. */
   async endOn(fault: string, links: readonly Link[]): Promise<void> {
     const names = new Set(listStreams(links).map(streamName));
     await this.#end(

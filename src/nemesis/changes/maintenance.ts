@@ -12,20 +12,20 @@ const POLL_MS = 100;
 /** What replacements and upgrades need to know about their run. */
 export interface MaintenanceRun {
   readonly runStartNs: number;
-  /** Those of its upgrade, if it has one. */
+  /** The releases of the run's upgrade, if it has one. */
   readonly releases?: readonly string[] | undefined;
   /**
    * Whether a node serves clients again, as far as a run can tell. Default: its status is enough
    */
   readonly isServing?: ((node: NodeId, sinceNs: number) => Promise<boolean>) | undefined;
   /**
-   * Set when no final reads will follow. Until then, an open replacement goes on. Default: the
-   * faults' stop
+   * Set when no final reads will follow. Until then, an unfinished replacement continues. Default:
+   * the faults' stop signal
    */
   readonly abort?: StopSignal | undefined;
 }
 
-/** How they share the nodes with other faults. */
+/** What `Maintenance` needs in order to share the nodes with other faults. */
 interface MaintenanceGround extends MaintenanceRun, OrderDeadline {
   readonly cluster: Cluster;
   /** Whether another fault keeps the node down or paused, or is starting it. */
@@ -39,19 +39,19 @@ interface MaintenanceGround extends MaintenanceRun, OrderDeadline {
 }
 
 /**
- * Replaces and upgrades nodes as a careful operator does: one at a time, and none after one that
- * did not come back. So at most one copy of the data is ever missing. Other faults do not wait for
- * it.
+ * Replaces and upgrades nodes like a careful operator: one at a time, and stopping if a node does
+ * not come back. So at most one copy of the data is ever missing. Other faults do not wait for
+ * maintenance.
  */
 export class Maintenance {
   readonly #ground: MaintenanceGround;
-  /** For each node, the position of its release. */
+  /** For each node, the index of its release in `releases`. */
   readonly #stages: Map<NodeId, number>;
   #turn: Promise<unknown> = Promise.resolve();
-  /** The node that was upgraded last, and when, until it serves. */
+  /** The most recently upgraded node and the time of its upgrade, until the node serves again. */
   #awaited: { readonly node: NodeId; readonly sinceNs: number } | null = null;
   #isStuck = false;
-  /** When the last replacement ended. Infinite during one. */
+  /** When the last replacement ended. Infinity during a replacement. */
   #replacedNs = -Infinity;
 
   constructor(ground: MaintenanceGround) {
@@ -67,17 +67,20 @@ export class Maintenance {
     );
   }
 
-  /** Whether the cluster may have lacked a member at some moment since this time of its clock. */
+  /** Whether the cluster may have lacked a member since `timeNs`, on the cluster's clock. */
   hasReplacedSince(timeNs: number): boolean {
     return this.#replacedNs > timeNs;
   }
 
-  /** @returns a phrase that says why, if it did not begin. Null if the run was aborted meanwhile */
+  /**
+   * @returns the reason as a phrase if the replacement did not begin, or null if the run was
+   * aborted meanwhile
+   */
   replace(fault: string, node: NodeId): Promise<Replacement | string | null> {
     const { cluster, endNs, stop, abort = stop, whileDown } = this.#ground;
     return this.#inTurn(async () => {
       if (cluster.clock.nowNs() >= endNs) return 'the fault phase was over';
-      // Without its last old node, a cluster may turn to a format that this node cannot join.
+      // Replacing the last old node may switch the cluster to a format that this node cannot join.
       if (new Set(this.#stages.values()).size > 1) return 'the nodes had different releases';
       this.#replacedNs = Infinity;
       using wait = this.#beginWait('the replacement', abort);
@@ -92,7 +95,9 @@ export class Maintenance {
     });
   }
 
-  /** Moves a node to its next release. Returns a phrase that says why, if it did not. */
+  /**
+   * Moves a node to its next release. If the node was not moved, returns the reason as a phrase.
+   */
   upgrade(fault: string, node: NodeId): Promise<ReleaseChange | string> {
     const { cluster, releases = [], runStartNs, isBusy, whileDown } = this.#ground;
     return this.#inTurn(async () => {
@@ -139,7 +144,9 @@ export class Maintenance {
     });
   }
 
-  /** Other faults may be in the way, so only the time after them counts. */
+  /**
+   * Other faults may block progress, so the timeout counts only from the end of the fault phase.
+   */
   #beginWait(goal: string, stop: StopSignal) {
     const { cluster, endNs } = this.#ground;
     const untilNs = Math.max(cluster.clock.nowNs(), endNs) + NODE_CHANGE_PATIENCE_MS * NS_PER_MS;

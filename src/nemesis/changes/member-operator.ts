@@ -6,7 +6,7 @@ import { Overlaps } from './overlaps.ts';
 
 /** How long a node may take to come back. It must receive the log before it can vote. */
 const RETURN_MS = 5000;
-/** The time for this that remains even if the fault phase is over. */
+/** The time that a node gets to come back even if the fault phase is over. */
 const GRACE_MS = 1000;
 
 /** How many nodes of a cluster can be removed at once, so that a majority remains. */
@@ -21,9 +21,9 @@ export function minoritySize(nodes: number): number {
 
 /**
  * Adds and removes members of the cluster. All nodes should be members, except those that faults in
- * force have removed. Each node that claims to lead is given the next order towards that, including
- * an old leader that nobody follows. The operator is impatient: while a change is in progress,
- * nodes must refuse the next one.
+ * force have removed. Each node that claims to lead is given the next order towards that goal,
+ * including an old leader that nobody follows. The operator does not wait for a change in progress,
+ * so nodes must refuse the next change themselves.
  */
 export class MemberOperator {
   readonly #nodes: readonly NodeId[];

@@ -1,9 +1,9 @@
-/** Something from which a fault has been lifted. */
+/** An item that a fault has stopped affecting. */
 interface Ended<T, E> {
   readonly item: T;
   /** What the fault did to it. */
   readonly effect: E;
-  /** What other faults still do to it, the latest last. */
+  /** What other faults still do to the item, oldest first. */
   readonly left: readonly E[];
 }
 
@@ -61,7 +61,7 @@ export class Overlaps<T, E> {
     return [...this.#affected.values()].map(({ item }) => item);
   }
 
-  /** What faults do to an item, the latest last. */
+  /** What faults do to an item, oldest first. */
   effectsOn(item: T): readonly E[] {
     return [...(this.#affected.get(this.#getName(item))?.effects.values() ?? [])];
   }

@@ -23,7 +23,7 @@ export interface AmbushOrders extends TrapOrders, Pick<Strike, 'how'> {
 /** What the ambushes of a run share. */
 export interface AmbushGround extends TrapGround {
   readonly runStartNs: number;
-  /** The points that a node has passed when it last started again. */
+  /** For each node, the crash points that it passed during its last restart. */
   readonly recoveryPoints: Map<NodeId, readonly string[]>;
   /** Whether another fault keeps the node down or paused. */
   isStopped(node: NodeId): boolean;
@@ -36,7 +36,7 @@ export interface AmbushGround extends TrapGround {
  */
 export class PointAmbush {
   readonly strikes: Strike[] = [];
-  /** Whether it has struck, and its nodes are back. */
+  /** Whether the ambush has struck and the killed nodes are back. */
   hasFinishedTurn = false;
   readonly #orders: AmbushOrders;
   readonly #ground: AmbushGround;
@@ -54,7 +54,7 @@ export class PointAmbush {
   async begin(): Promise<void> {
     await this.#trap.arm();
     this.#work = this.#takeTurns();
-    // `end` throws its error.
+    // `end` rethrows any error.
     this.#work.catch(() => {});
   }
 
@@ -130,7 +130,7 @@ export class PointAmbush {
     if (after) {
       await this.#trap.set(nodes, null);
       await cluster.clock.sleep(after);
-      // A kill takes far longer than this.
+      // Stall the disk again, because a kill takes far longer than `after`.
       await this.#trap.set(nodes, { points: [], isExcept: true, skips: 0, hold: 'disk' });
     } else if (after === undefined) {
       await cluster.clock.sleep(this.#trap.random.between(HOLD_MS.from, HOLD_MS.to));

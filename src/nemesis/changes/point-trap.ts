@@ -5,13 +5,13 @@ import { poll } from '../../base/waits.ts';
 import type { NodePoints, Trap } from '../../contract/crash-points.ts';
 import type { Cluster } from '../../contract/system.ts';
 
-/** After so many election timeouts, a trap takes even the most common point. */
+/** After this many election timeouts, a trap accepts even the most common point. */
 export const TRAP_ELECTIONS = 4;
-/** Some points come several times in a row. */
+/** How many calls a trap lets pass, because some points are called several times in a row. */
 const SKIPS = [0, 0, 1, 2];
 /**
- * How often a turn takes any point at once, so mostly a common one. A start may have dozens of rare
- * ones.
+ * The share of turns that trap all points immediately, which usually catches a common point.
+ * Otherwise rare points would crowd it out, because startup alone may have dozens of them.
  */
 const COMMON_PERCENT = 20;
 const POLL_MS = 20;
@@ -22,7 +22,7 @@ export interface TrapOrders extends Pick<Trap, 'hold'> {
   readonly nodes: readonly NodeId[];
   /** Default: any, the rare ones first. */
   readonly point?: string | undefined;
-  /** For how many ms a node goes on after its call. Default: it does not make the call. */
+  /** How many ms a node keeps running after the call. Default: the node is held before the call. */
   readonly after?: number | undefined;
 }
 
@@ -33,19 +33,19 @@ export interface TrapGround {
   readonly electionTimeoutMs: number;
   /** How often faults of this kind have used each point. */
   readonly catches: Map<string, number>;
-  /** A node has only one trap. These are the nodes that have theirs. */
+  /** The nodes that already have a trap. A node can have only one. */
   readonly taken: Set<NodeId>;
 }
 
 /**
  * Catches a node at a crash point, and holds it there.
  *
- * Each turn sets a trap for the points that nobody has seen yet. The known ones join it as
- * `drawDelays` says. So a point that comes once in a run is not crowded out by one that comes a
- * hundred times a second, and that one still gets its turn.
+ * Each turn first traps the points that have never been seen, and adds the known points after the
+ * delays from `drawDelays`. So a point that is called once per run is not crowded out by a point
+ * that is called a hundred times a second, and the common point still gets its turn.
  */
 export class PointTrap {
-  /** Those of its nodes that have no trap of another fault. */
+  /** The requested nodes, except those that another fault has already trapped. */
   nodes: readonly NodeId[] = [];
   readonly random: Random;
   readonly #orders: TrapOrders;
@@ -69,7 +69,7 @@ export class PointTrap {
     await this.#spare(this.rankPoints());
   }
 
-  /** Lets all calls go on. */
+  /** Removes the trap, so that all calls continue. */
   async remove(): Promise<void> {
     await this.set(this.nodes, null).finally(() => {
       for (const node of this.nodes) this.#ground.taken.delete(node);
@@ -77,14 +77,14 @@ export class PointTrap {
   }
 
   /**
-   * Chooses how many calls pass in the next turn. A scenario that names a point means its next
-   * call.
+   * Chooses how many calls pass in the next turn. If the scenario names a point, its very next call
+   * is trapped.
    */
   drawSkips(): void {
     this.#skips = this.#orders.point === undefined ? this.random.pick(SKIPS) : 0;
   }
 
-  /** Undefined if its time was over first. */
+  /** Returns the node that was caught, or undefined if time ran out first. */
   async waitForCatch(): Promise<NodeId | undefined> {
     const { cluster, electionTimeoutMs, catches } = this.#ground;
     const isCommonTurn = this.random.chance(COMMON_PERCENT);
@@ -112,10 +112,7 @@ export class PointTrap {
     return point;
   }
 
-  /**
-   * The points that its nodes have shown: first those that were used least, and among them the
-   * rarest.
-   */
+  /** The points seen on the trap's nodes, least used first and, among those, rarest first. */
   rankPoints(): readonly string[] {
     const countCatches = (point: string) => this.#ground.catches.get(point) ?? 0;
     return [...this.#countCalls()]
@@ -139,7 +136,7 @@ export class PointTrap {
     return this.#ground.cluster.getCrashPoints?.(node) as NodePoints;
   }
 
-  /** @param spared the known points that it does not catch yet */
+  /** @param spared the known points that the trap does not catch yet */
   async #spare(spared: readonly string[]): Promise<void> {
     const { point, hold, after } = this.#orders;
     const isExcept = point === undefined;
@@ -164,10 +161,10 @@ export class PointTrap {
 }
 
 /**
- * The part of a trap's patience after which each point is trapped, from 0 to 1. A point that was
- * used n times waits until the end in n of n + 1 turns, so those that follow it are reached too.
- * Otherwise it waits in proportion to its calls. So a rare point is trapped for the whole turn,
- * however many are rarer.
+ * For each point, the delay before it is trapped, as a fraction (0 to 1) of the trap's patience. A
+ * point that was used n times waits until the end in n of n + 1 turns, so that the points after it
+ * are reached too. Otherwise the delay is proportional to the point's calls, so a rare point is
+ * trapped for almost the whole turn, however many points are rarer.
  */
 export function drawDelays(
   random: Random,
