@@ -4,15 +4,15 @@ import { own } from '../faults/own.ts';
 import type { Step } from '../scenario/scenario.ts';
 import type { DrawOptions } from './options.ts';
 
-/** How many election timeouts a fault of the client lasts, if it lasts at all. */
+/** How many election timeouts a client's fault lasts, unless it is instant. */
 const FAULT_ELECTIONS = 2;
-/** How many election timeouts a step waits for the store to recover from the one before it. */
+/** How many election timeouts a step waits for the store to recover from the previous step. */
 const RECOVERY_ELECTIONS = 6;
 
 /**
- * The steps that give a cluster a past before its upgrade begins: each node is replaced, and then
- * gets one of the client's own faults after the other. Some upgrades fail only on what these leave
- * on a disk, and nodes with different releases cannot be replaced. Every second seed has none.
+ * Draws steps that age a cluster before its upgrade: each node is replaced, and then gets each of
+ * the client's own faults in turn. Some upgrades fail only because of what these steps leave on
+ * disk, and nodes cannot be replaced while their releases differ. Half of the seeds get no steps.
  */
 export function drawAging(
   seed: number,
@@ -34,8 +34,8 @@ export function drawAging(
 }
 
 /**
- * True for one of the seeds 2k and 2k + 1. It counts their bits, because a claim that takes turns
- * with another one may get only odd seeds.
+ * True for exactly one of the seeds 2k and 2k + 1. This uses the parity of the set bits, because a
+ * claim that alternates with another claim may get only odd seeds.
  */
 function isAged(seed: number): boolean {
   return seed.toString(2).replaceAll('0', '').length % 2 === 0;

@@ -23,7 +23,7 @@ interface Cast {
   readonly others: readonly NodeId[];
 }
 
-/** Null if the system cannot do it. */
+/** Draws one act. Null if the system does not support it. */
 type DrawAct = (random: Random, cast: Cast, options: DrawOptions) => Act | null;
 
 /** The kinds of fault that acts use. */
@@ -37,11 +37,14 @@ export const DIRECTED_KINDS: readonly FaultKind[] = [
 
 /** In election timeouts. Logs take many terms to diverge, but clients need answers in between. */
 const MAX_SERIES_LENGTH = 24;
-/** The contract does not say which type of message carries entries, but most Rafts name it so. */
+/**
+ * The contract does not say which type of message carries entries, but in most Rafts its name
+ * matches this.
+ */
 const APPEND_TYPE = /app|entr/i;
-/** The next fault depends on the moment at which these links heal. */
+/** Heals links without jitter, because the next fault depends on the moment at which they heal. */
 const ON_TIME = { jitter: 0 } as const;
-/** Without new entries, logs stay as they are. */
+/** Holds client requests, so that the logs get no new entries. */
 const HOLD_CLIENTS: FaultBody = { kind: 'hold', from: 'clients', to: 'all', ...ON_TIME };
 
 /**
@@ -53,7 +56,7 @@ export function drawActs(random: Random, options: DrawOptions, freeMs: number): 
   const { nodes, kinds, electionTimeoutMs } = options;
   if (nodes.length < 3 || !kinds.includes('hold')) return null;
   const canRestart = kinds.includes('partition') && kinds.includes(chooseRestart(kinds));
-  // Only with five nodes can a leader share entries with a follower, and still lose them.
+  // It takes five nodes for a leader to share entries with a follower and still lose them.
   const choices: readonly DrawAct[] =
     canRestart && random.chance(nodes.length < 5 ? 90 : 10)
       ? [drawHurtSuccessor, drawHurtSuccessor, drawWaitingSuccessor]
@@ -71,8 +74,9 @@ export function drawActs(random: Random, options: DrawOptions, freeMs: number): 
 }
 
 /**
- * Votes reach all nodes, but entries reach too few to keep a leader in office. So one term follows
- * the other, and each leaves its entries on other nodes. Held entries arrive in a later act.
+ * Votes reach all nodes, but entries reach too few to keep a leader in office. So terms follow in
+ * quick succession, and each leaves its entries on different nodes. Held entries arrive in a later
+ * act.
  */
 function drawFewListeners(random: Random, _: Cast, { nodes, system }: DrawOptions): Act | null {
   const type = system?.messageTypes?.find((each) => APPEND_TYPE.test(each));
@@ -88,9 +92,9 @@ function drawFewListeners(random: Random, _: Cast, { nodes, system }: DrawOption
 }
 
 /**
- * The leader needs its successor for a majority. That node is hurt while it saves entries, and goes
- * down again when they are committed. The leader is then cut off, so an election shows what is
- * left.
+ * The leader needs its successor for a majority. The successor crashes or has a disk error while it
+ * saves entries, and goes down again once they are committed. The leader is then cut off, so that
+ * an election reveals which entries survived.
  */
 function drawHurtSuccessor(random: Random, cast: Cast, { kinds }: DrawOptions): Act {
   const { leader, successor, others } = cast;
@@ -131,7 +135,7 @@ function drawWaitingSuccessor(random: Random, cast: Cast, { kinds }: DrawOptions
   return { cues, length: 4 };
 }
 
-/** A power cut does all that a crash does. */
+/** Prefers a power cut, because it does everything that a crash does. */
 function chooseRestart(kinds: readonly FaultKind[]): 'power-cut' | 'crash' {
   return kinds.includes('power-cut') ? 'power-cut' : 'crash';
 }

@@ -23,9 +23,7 @@ import { averageMs, type Slot, type Span, type Timing } from './timing.ts';
 const PAIR_PERCENT = 20;
 /** The percentage of further disruptions that are series of leader faults. */
 const SERIES_PERCENT = 30;
-/**
- * The percentage of crashes and power cuts after which the node is back before anybody misses it.
- */
+/** The percentage of crashes and power cuts that end before the other nodes notice. */
 const SHORT_PERCENT = 30;
 /**
  * At a relentless pace, one in this many disruptions is followed by a rest. Without rests, some
@@ -86,7 +84,7 @@ function findFreeMs(groups: readonly FaultGroup[], { faultPhaseMs, timing }: Pha
   return faultPhaseMs - averageMs(groups, timing) - timing.longestGapMs;
 }
 
-/** A fault of the leader must outlast an election; a blackout of all nodes is kept short. */
+/** A fault on the leader must outlast an election; a blackout of all nodes is kept short. */
 function chooseSpan(body: FaultBody, aim: Aim, timing: Timing, random: Random): Span {
   if (aim === 'leader') return { minMs: timing.leaderFaultMs, maxMs: timing.longestFaultMs };
   const isShort = getFaultType(body).restartsNodes !== undefined && random.chance(SHORT_PERCENT);
@@ -126,8 +124,8 @@ function drawPair(
 }
 
 /**
- * Hits one leader after the other, each soon after its election. So leaders have time for a few
- * entries only, and old leaders return when nobody leads. Then an election decides which of their
+ * Hits one leader after another, each soon after its election. Each leader has time for only a few
+ * entries, and old leaders return while there is no leader, so an election decides which of their
  * entries survive.
  */
 function drawLeaderSeries(

@@ -21,8 +21,7 @@ import { restartsAtOnce } from './shapes.ts';
 import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.ts';
 
 /**
- * The percentage of partitions and holds after which each connection comes back at a time of its
- * own.
+ * The percentage of partitions and holds after which each connection resumes at a different time.
  */
 const JITTER_PERCENT = 30;
 const MOVED_SKEW_PERCENT = 70;
@@ -153,8 +152,8 @@ function parallelSpans(timing: Timing, isAlone: boolean): readonly Span[] {
 }
 
 /**
- * If there are disruptions, the fault must last longer than the shortest of them. Its effect could
- * not be measured on a node that is down all the time.
+ * If there are disruptions, the fault must outlast the shortest of them, because its effect cannot
+ * be measured on a node that is down throughout.
  */
 function parallelSpan(timing: Timing, isAlone: boolean): Span {
   const minMs = isAlone ? timing.leaderFaultMs : timing.leaderFaultMs + 2 * timing.gapMs;
@@ -162,8 +161,8 @@ function parallelSpan(timing: Timing, isAlone: boolean): Span {
 }
 
 /**
- * Often lets a skew begin just as the leader is cut off, and hold its clock back: a lease then
- * lasts longer.
+ * Often moves a skew to just after the leader is cut off, and makes it slow down or set back the
+ * leader's clock, so that a lease lasts longer.
  */
 function moveToCut(
   random: Random,

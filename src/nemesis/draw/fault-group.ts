@@ -44,7 +44,7 @@ export function listDrawnNodes(
 }
 
 /**
- * Creates what draws the faults of one kind.
+ * Creates the `FaultSource` for one kind.
  *
  * @param chooseSpan how long a fault lasts if its kind does not define that
  */

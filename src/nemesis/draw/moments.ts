@@ -8,7 +8,7 @@ import type { Slot } from './timing.ts';
 
 /** The percentage of disruptions that wait for a moment. */
 const WAITING_PERCENT = 60;
-/** The percentage of these that begin just when the previous disruption ends. */
+/** The percentage of waiting disruptions that begin just as the previous disruption ends. */
 const RELAY_PERCENT = 30;
 
 const NEXT_LEADER = 'another node leads';
@@ -58,11 +58,11 @@ export function aimAtMoments(
 }
 
 /**
- * Only in a series of leader faults, a disruption begins just when the one before it ends, or
- * earlier: as soon as there is a new leader.
+ * In a series of leader faults, the only case in which a disruption is drawn to begin just as the
+ * previous one ends, the disruption may begin earlier: as soon as there is a new leader.
  */
 function untilNextLeader({ atMs, forMs }: Fault, electionTimeoutMs: number): Moment {
-  // By then, the disruption before has hit the old leader.
+  // By then, the previous disruption has hit the old leader.
   const startMs = Math.floor(electionTimeoutMs / 2);
   return { atMs: atMs + startMs, waitUntil: NEXT_LEADER, limitMs: forMs - startMs };
 }
@@ -81,8 +81,7 @@ function pickMoment(
     return { atMs: order.atMs, waitUntil: 'leadership is being transferred' };
   }
   if (order !== undefined) return { atMs: order.atMs, waitUntil: 'the members are changing' };
-  // The nodes that return meet a cluster that loses its leader, and an election decides which log
-  // survives.
+  // Nodes return just as the cluster loses its leader, so an election decides which log survives.
   if (random.chance(RELAY_PERCENT)) return { atMs: fromMs, waitUntil: 'a node leads' };
   // A node that was down may need a snapshot when it is back.
   if (random.chance(50)) return { atMs: fromMs, waitUntil: 'a snapshot is being sent' };

@@ -18,9 +18,7 @@ import type { Slot, Span, Timing } from './timing.ts';
 
 /** The percentage of removals that last until the next one, so that one change swaps the nodes. */
 const SWAP_PERCENT = 50;
-/**
- * The percentage of orders that move to the start of a disruption of the leader, if one is near.
- */
+/** The percentage of orders that move to the start of a nearby disruption of the leader. */
 const MOVE_PERCENT = 50;
 /** The percentage of moved removals that are aimed at the other side of the partition. */
 const FAR_SIDE_PERCENT = 60;
@@ -33,7 +31,8 @@ interface OrdersPhase extends Phase, DrawContext {
 /**
  * Draws transfers and membership changes, one after the other. They run in parallel with
  * disruptions, so members change while links are cut and nodes die. Without disruptions, at least
- * two hit the leader. None comes near a disruption that has a transfer of its own.
+ * two hit the leader. Orders are dropped if they are close to a disruption that includes its own
+ * transfer.
  */
 export function drawOrders(
   random: Random,
@@ -95,8 +94,8 @@ function moveToDisruptions(
 }
 
 /**
- * Makes a removal hit as many nodes as it may, on the side of the partition that has no leader at
- * first.
+ * Aims a removal at as many nodes as allowed, on the side of the partition that initially has no
+ * leader.
  */
 function aimAtFarSide(
   order: FaultGroup,
@@ -106,8 +105,8 @@ function aimAtFarSide(
   const [{ body }] = order.parts;
   const [{ body: cut }] = disruption.parts;
   if (body.kind !== 'membership' || cut.kind !== 'partition') return order;
-  // The first nodes of the order join the leader. If it is alone, every follower is on the other
-  // side.
+  // The first nodes of the order join the leader. If the leader is alone, every follower is on the
+  // other side.
   const far = cut.order?.slice(-maxRemoved(nodes.length)).sort((a, b) => a - b);
   const target = far === undefined ? 'follower' : { nodes: far };
   return { ...order, parts: [{ body: { ...body, target } }] };
@@ -162,7 +161,7 @@ function removeDifferentNodes(
   if ([part, other].some(({ body }) => getFaultType(body).takes !== 'membership')) return false;
   const first = fixedNodes(getTarget(part.body));
   const second = fixedNodes(getTarget(other.body));
-  // Null means the leader. It is a member when the second fault begins, so the first one has not
+  // Null means the leader. It is a member when the second fault begins, so the first fault has not
   // removed it.
   if (second === null) return true;
   return first !== null && !first.some((node) => second.includes(node));

@@ -153,8 +153,8 @@ function drawPausedLeader(random: Random, options: DrawOptions): FaultGroup | nu
 }
 
 /**
- * One node misses the last heartbeats of a leader that is then cut off, and others restart. It asks
- * for their votes while what they have promised to the leader still holds.
+ * One node misses the last heartbeats of a leader that is then cut off, and other nodes restart.
+ * The first node asks for their votes while their promise to the leader (its lease) still holds.
  */
 function drawRestartedVoters(random: Random, options: DrawOptions): FaultGroup | null {
   const kinds = listRestartKinds(options);
@@ -170,16 +170,16 @@ function drawRestartedVoters(random: Random, options: DrawOptions): FaultGroup |
 }
 
 /**
- * Replies take long to reach the leader, which is then cut off. Those that are still on their way
- * tell it that it leads, while the others elect its successor.
+ * Replies are slow to reach the leader, which is then cut off. The replies still in flight tell it
+ * that it is the leader, while the other nodes elect its successor.
  */
 function drawLateReplies(random: Random, options: DrawOptions): FaultGroup | null {
   const { kinds, system, electionTimeoutMs } = options;
   const cuts = pickKinds(kinds, 'partition', 'hold');
   const canAim = system?.evidence.has('leader') !== false && restartsAtOnce(options);
   if (!canAim || !kinds.includes('slow') || cuts.length === 0) return null;
-  // A leader that hears nobody for long may step down, so only one follower is very late. That is a
-  // majority only of three nodes.
+  // A leader that hears from nobody for long may step down, so only one follower is very late. That
+  // follower and the leader are a majority only in a cluster of three.
   const timeouts = random.pick(options.nodes.length > 3 ? [0.5, 0.8] : [0.8, 2, 3, 3]);
   const links = { ...(timeouts > 1 && ({ from: 'follower' } as const)), to: 'leader' } as const;
   const length = timeouts + random.between(2, 3);
@@ -194,8 +194,8 @@ function drawLateReplies(random: Random, options: DrawOptions): FaultGroup | nul
 }
 
 /**
- * A minority misses some writes. The nodes that the others need for a majority go down twice, and
- * must then form one with that minority. What they have forgotten is lost.
+ * A minority misses some writes. The nodes that the rest needed for a majority go down twice, and
+ * must then form a majority with that minority. Any writes that they have forgotten are lost.
  */
 function drawForgetfulMajority(random: Random, options: DrawOptions): FaultGroup | null {
   const { kinds, nodes } = options;
@@ -216,13 +216,13 @@ function drawForgetfulMajority(random: Random, options: DrawOptions): FaultGroup
 }
 
 /**
- * The leader tries to hand over to a node that gets its messages only much later. By then, it has
- * been cut off, and the transfer belongs to an earlier term.
+ * The leader tries to hand over to a node that gets its messages only much later. By then, the
+ * leader has been cut off, and the transfer belongs to an earlier term.
  */
 function drawStalledTransfer(random: Random, options: DrawOptions): FaultGroup | null {
   const { kinds, nodes } = options;
   const cuts = pickKinds(kinds, 'partition', 'hold');
-  // It displaces other orders, and membership changes are worth more.
+  // This shape displaces other orders, and membership changes are more valuable.
   const canOrder = kinds.includes('transfer') && !kinds.includes('membership');
   if (!canOrder || cuts.length === 0 || !restartsAtOnce(options)) return null;
   const node = random.pick(nodes);
@@ -234,14 +234,14 @@ function drawStalledTransfer(random: Random, options: DrawOptions): FaultGroup |
 }
 
 /**
- * Whether a schedule is mostly shapes, without rests. A program has time for few seeds, and if its
- * rules are checked, a mistake shows without many answers.
+ * Whether a schedule is mostly shapes, without rests. A Raft program has time for only a few seeds,
+ * and checking the Raft rules reveals a bug without many answers to clients.
  */
 export function isDense({ system }: DrawOptions): boolean {
   return system?.evidence.has('raft') === true && getTraits(system).hasVirtualTime;
 }
 
-/** Real nodes need longer to start than an election takes. */
+/** Whether nodes restart instantly. Real nodes take longer to start than an election takes. */
 export function restartsAtOnce({ system }: DrawOptions): boolean {
   return system === undefined || getTraits(system).hasVirtualTime;
 }

@@ -2,7 +2,9 @@
 export interface Timing {
   /** Before the first fault. */
   readonly leadInMs: number;
-  /** The shortest fault that must lead to a new leader: three longest election timeouts. */
+  /**
+   * The shortest fault that must lead to a new leader: three times the longest election timeout.
+   */
   readonly leaderFaultMs: number;
   /** The shortest of the other faults. */
   readonly faultMs: number;
@@ -10,7 +12,7 @@ export interface Timing {
   readonly longestFaultMs: number;
   /** How long the whole cluster may be down. */
   readonly blackoutMs: number;
-  /** The shortest time for which a node is down: it is back before anybody misses it. */
+  /** The shortest time for which a node is down, so short that the other nodes do not notice. */
   readonly shortestDisruptionMs: number;
   /** The shortest and the longest time between two faults, for the cluster to recover and work. */
   readonly gapMs: number;
