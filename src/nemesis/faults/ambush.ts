@@ -15,19 +15,22 @@ export interface AmbushFault extends Timed {
   readonly target: Target;
   /** The crash point to wait for. Default: any, the rare ones first. */
   readonly point?: string | undefined;
-  /** For how many ms the node goes on after its call. Default: it is killed before the call. */
+  /** How many ms the node keeps running after the call. Default: it is killed before the call. */
   readonly after?: number | undefined;
   /** Default: `crash`. */
   readonly how?: Strike['how'] | undefined;
   /** Default: `disk`. */
   readonly hold?: Strike['hold'] | undefined;
-  /** Whether its power cuts keep a part of the unsynced pages. */
+  /** Whether the ambush's power cuts keep some of the unsynced pages. */
   readonly torn?: boolean | undefined;
 }
 
 const EXPECTED_POINT = 'a crash point as a report names it, such as sync:wal/#.log';
 const MAX_NAMED = 8;
-/** How often the seed cuts the power, and how often it holds the whole disk. Both lose more. */
+/**
+ * The chance of choosing a power cut and, separately, of holding the whole disk. Both options lose
+ * more data.
+ */
 const STRONGER_PERCENT = 70;
 
 /**
@@ -76,7 +79,8 @@ export const ambush: FaultType<AmbushFault> = {
       const all = { kind: 'ambush', target: 'all' } as const;
       if (system?.abilities.has('ambush') !== false) return all;
       const how = mayCutPower && random.chance(STRONGER_PERCENT) ? 'power-cut' : 'crash';
-      // Each finds other bugs: the node stands still, or its other files get ahead.
+      // Each finds different bugs: `disk` stalls the node, and `point` lets its other files get
+      // ahead.
       const hold = random.chance(STRONGER_PERCENT) ? 'disk' : 'point';
       return { ...all, how, hold, ...(how === 'power-cut' && drawTorn(random, context)) };
     },

@@ -15,7 +15,7 @@ export function findMaxDriftPercent(system: SystemTraits | undefined): number {
   return isMeasurable ? percent : 0;
 }
 
-/** The rate of a clock that gains so many percent, to one part per million. */
+/** The rate of a clock that runs `percent` percent fast, rounded to one part per million. */
 export function toRate(percent: number): number {
   return Math.round(1e6 + 1e4 * percent) / 1e6;
 }

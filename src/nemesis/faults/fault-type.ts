@@ -25,13 +25,13 @@ import type { FaultScene, Target } from '../targets/target.ts';
 export interface FaultType<F extends AnyFault> {
   /** A sentence for `--help` and the report. */
   readonly describe: string;
-  /** What the title of a report calls it. It follows "during" or "after": `a partition`. */
+  /** The name that a report's title uses after "during" or "after": `a partition`. */
   readonly noun: string;
-  /** What it disturbs. Reports have one colour for each group. */
+  /** What the fault disturbs. Reports have one colour for each group. */
   readonly group: 'network' | 'process' | 'clock' | 'disk';
-  /** What a picture writes on a node that has it. Default: its kind. */
+  /** The label on an affected node in a diagram. Default: the name of the kind. */
   readonly label?: string;
-  /** Its fields in a scenario file. */
+  /** The fault's fields in a scenario file. */
   readonly fields: z.ZodType<FieldsOf<F>>;
   /** The field that a file can set with `crash: leader`. Default: `target`. */
   readonly mainField?: string;
@@ -40,34 +40,39 @@ export interface FaultType<F extends AnyFault> {
   /** A system needs all of these, or the effect could not be measured. */
   readonly evidence: readonly EvidenceKind[];
   /**
-   * What the fault needs for itself: two faults that take the same thing from one node must not
-   * overlap.
+   * The resource that the fault needs exclusively. Two faults that take the same resource on the
+   * same node must not overlap.
    */
   readonly takes: 'node' | 'disk' | 'clock' | 'membership' | null;
   /** How often each fault of this kind restarts its nodes at most. Default: never. */
   readonly restartsNodes?: 'once' | 'often';
   /**
-   * What its nodes are while it is in force: without a process, or unheard with their state kept.
+   * The state of the nodes while the fault is in force: `down` means without a process, and
+   * `hidden` means unreachable but with their state intact.
    */
   readonly leavesNodes?: 'down' | 'hidden';
-  /** Whether it ends its nodes without warning, which shows what they have on their disks. */
+  /** Whether the fault kills its nodes without warning, which reveals what is on their disks. */
   readonly killsNodes?: boolean;
-  /** Whether a store should serve while it is in force, whichever nodes it hits. */
+  /** Whether a store should keep serving during the fault, whichever nodes it hits. */
   readonly isMild?: boolean;
   /**
-   * Whether a correct store may need more than a majority after it. For example, a follower may not
-   * have learned that a new member votes, and a damaged node may refuse to vote.
+   * Whether a correct store may need more than a majority after the fault. For example, a follower
+   * may not have learned that a new member votes, and a damaged node may refuse to vote.
    */
   readonly weakensMajority?: boolean;
-  /** Whether it asks the store to do something. Its injection lasts until the store has answered. */
+  /** Whether the fault is a request to the store. Injection lasts until the store has answered. */
   readonly isRequest?: boolean;
   /**
-   * Whether nothing stays in force once it is applied. Its time then only keeps other faults away.
+   * Whether nothing stays in force once the fault is applied. Its duration then only keeps other
+   * faults away.
    */
   readonly isMomentary?: boolean;
-  /** Whether a correct store may offer it nothing to hit, so that a pass needs no effect. */
+  /**
+   * Whether the fault may find nothing to hit in a correct store, so that a run can pass although
+   * the fault had no effect.
+   */
   readonly mayFindNothing?: boolean;
-  /** What a node has been through when it is over, after the node's name: `had restarted`. */
+  /** A phrase that follows a node's name to describe it after the fault: `had restarted`. */
   readonly aftermath?: string;
   /** The kinds that must not be in the same run, each with the reason as a phrase. */
   readonly excludes?: Readonly<Record<string, string>>;
@@ -77,9 +82,11 @@ export interface FaultType<F extends AnyFault> {
   variantsOf?(fault: BodyOf<F>): readonly FaultVariant[];
   /** Default: whether its `target` is the leader. */
   isAimedAtLeader?(fault: BodyOf<F>): boolean;
-  /** Whether the nodes that it needs exist now. Default: whether its `target` matches a node. */
+  /**
+   * Whether the nodes that the fault needs exist now. Default: whether its `target` matches a node.
+   */
   isPossible?(fault: F, snapshot: ClusterSnapshot): boolean;
-  /** The nodes and client hosts that it names, apart from its `target`. */
+  /** The nodes and client hosts that the fault names, apart from its `target`. */
   endpoints?(fault: BodyOf<F>): readonly Endpoint[];
   /** Why the fault is invalid, and how to fix it. Null if it is valid. */
   problem?(
@@ -103,7 +110,7 @@ export interface FaultVariant {
   readonly fix: string;
 }
 
-/** What ends a fault before its time is over: the store's reaction, or so many writes. @internal */
+/** What ends a fault early: the store's reaction, or a number of successful writes. @internal */
 export type Until = 'reaction' | { readonly writes: number };
 
 /** What every fault has, whatever its kind. */
@@ -145,7 +152,7 @@ export interface Plan {
   readonly isUnfinished?: boolean;
   readonly point?: string | undefined;
   readonly clockRate?: number | undefined;
-  /** By how much it delays each message or disk call of its nodes. */
+  /** How much the fault delays each message or disk call of its nodes. */
   readonly delayMs?: number;
   /**
    * Whether the fault stops the current leader from leading, so that another one must be elected.
@@ -153,14 +160,15 @@ export interface Plan {
   readonly unseatsLeader: boolean;
   /** Who leads because of the fault, once it is applied. */
   readonly elected?: NodeId | undefined;
-  /** It grows while the fault is in force. */
+  /** An ambush's kills. The list grows while the fault is in force. */
   readonly strikes?: readonly Strike[];
   apply(): Promise<void>;
   heal(): Promise<void>;
-  /** Whether it is over as soon as it was applied. */
+  /** Whether the fault is over as soon as it has been applied. */
   isInstant?(): boolean;
   /**
-   * For a fault that works by itself: whether it has done so. That replaces the store's reaction.
+   * For a fault that keeps working in the background: whether that work is done. If defined, this
+   * is checked instead of the store's reaction.
    */
   isDone?(): boolean;
   effect(seen: FaultSnapshots): Effect;
@@ -232,12 +240,12 @@ export interface DrawContext {
   readonly skew?: SkewWay | undefined;
 }
 
-/** Whether the wall clock jumps, or all clocks drift. One run has only one way. @internal */
+/** Whether the wall clock jumps, or all clocks drift. A run uses only one of the two. @internal */
 export type SkewWay = 'wall' | 'rate';
 
 /**
- * `leader`: a fault that hits the leader, and if this kind can do it, makes the others elect a new
- * one.
+ * `leader` asks for a fault that hits the leader and, if the kind can do so, makes the other nodes
+ * elect a new leader.
  */
 export type Aim = 'leader' | 'any';
 
@@ -249,16 +257,18 @@ export interface DrawRules<F> {
    * schedule of its own. `last` happens once, after all others, and only if the user asks for it.
    */
   readonly schedule: 'disruptions' | 'orders' | 'parallel' | 'last';
-  /** How many turns it gets when a chain picks a kill, or a way to keep a node away. Default: 1. */
+  /** The kind's weight when a chain picks a kill or a way to keep a node away. Default: 1. */
   readonly weight?: number;
-  /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
+  /** Whether the kind rarely has an effect without other faults. If so, it is never drawn alone. */
   readonly needsOthers?: boolean;
   /**
-   * Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets
-   * more.
+   * Whether most Raft bugs need this kind. A Raft program has time for only a few seeds, so such
+   * kinds are drawn more often for it.
    */
   readonly suitsRaft?: boolean;
-  /** Whether it is pointless on nodes that hold no data. Then it is drawn as if there were none. */
+  /**
+   * Whether the kind is pointless on nodes that hold no data. If so, drawing ignores such nodes.
+   */
   readonly needsReplicas?: boolean;
   /** The number of nodes that a cluster must have for this kind. Default: 1. */
   readonly nodesMin?: number;

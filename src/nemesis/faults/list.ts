@@ -68,7 +68,7 @@ export function listByKind<T>(table: Readonly<Record<string, T>>): [FaultKind, T
   return Object.entries(table).map(([name, value]) => [toKind(name), value]);
 }
 
-/** Those of the kinds that are among the wanted ones, in their order. */
+/** The `kinds` that are also in `wanted`, in the order of `kinds`. */
 export function pickKinds<K extends BuiltInKind>(
   kinds: readonly FaultKind[],
   ...wanted: readonly K[]
@@ -81,23 +81,23 @@ export type FaultBody = BodyOf<Fault>;
 
 export const FAULT_TYPES: Readonly<Record<Fault['kind'], FaultType<Fault>>> = TYPES;
 
-/** The kind with a name that comes from a client, a user or a stored table. */
+/** Casts a name from a client, a user or a stored table to a kind. */
 export function toKind(name: string): FaultKind {
   return name as FaultKind;
 }
 
-/** Our kinds whose types have some traits, in the order of `--help`. */
+/** The built-in kinds whose types satisfy `fits`, in the order of `--help`. */
 export function selectKinds(fits: (type: FaultType<Fault>) => unknown): readonly BuiltInKind[] {
   const kinds = Object.keys(TYPES).filter((kind) => kind !== 'own') as BuiltInKind[];
   return kinds.filter((kind) => fits(FAULT_TYPES[kind]));
 }
 
-/** Each kind as often as its weight says. */
+/** Repeats each kind as many times as its weight. */
 export function weighKinds(kinds: readonly FaultKind[]): readonly FaultKind[] {
   return kinds.flatMap((kind) => Array(getFaultType({ kind }).drawing.weight ?? 1).fill(kind));
 }
 
-/** A kind that is not ours is one of the client's. */
+/** The type of a kind. Any kind that is not built in belongs to the client. */
 export function getFaultType({ kind }: { readonly kind: FaultKind }): FaultType<Fault> {
   return FAULT_TYPES[Object.hasOwn(TYPES, kind) ? (kind as Fault['kind']) : 'own'];
 }
@@ -107,7 +107,7 @@ export function getKind(fault: FaultBody): FaultKind {
   return fault.kind === 'own' ? toKind(fault.name) : fault.kind;
 }
 
-/** Whether a fault of this kind ends its nodes, freezes them or cuts them off. */
+/** Whether a fault of this kind stops, freezes or isolates its nodes. */
 export function isStop(fault: { readonly kind: FaultKind }): boolean {
   const { leavesNodes, restartsNodes } = getFaultType(fault);
   return (leavesNodes ?? restartsNodes) !== undefined;

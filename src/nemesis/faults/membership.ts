@@ -79,8 +79,8 @@ function plan(fault: MembershipFault, scene: FaultScene, changes: Changes): Plan
 }
 
 /**
- * It had an effect if all nodes were members before, and the leader then committed a configuration
- * without them.
+ * The fault had an effect if all nodes were members before, and the leader then committed a
+ * configuration without them.
  */
 function membershipEffect(
   nodes: readonly NodeId[],
@@ -98,7 +98,7 @@ function membershipEffect(
     const evidence = `${endpointNames(absent, nodeNames)} already removed before the fault`;
     return { hadEffect: false, evidence };
   }
-  // If nobody led before, only an accepted order proves that this fault removed the nodes.
+  // If there was no leader before, only an accepted order proves that this fault removed the nodes.
   if (before.leader === null && out?.wasAccepted !== true) {
     return {
       hadEffect: false,
@@ -133,7 +133,7 @@ function countRemovedNodes(target: Target, nodes: readonly NodeId[]): number {
   return typeof target === 'string' || 'node' in target ? 1 : target.nodes.length;
 }
 
-/** The leader, one node, or several nodes without which a majority is left. */
+/** The leader, one node, or several nodes whose removal still leaves a majority. */
 function drawTarget(random: Random, nodes: readonly NodeId[]): Target {
   const draw = random.int(10);
   const most = maxRemoved(nodes.length);

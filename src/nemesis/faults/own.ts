@@ -8,7 +8,7 @@ import { target } from './fields.ts';
 /** A fault that the user's client offers, such as a compaction. @internal */
 export interface OwnFault extends Timed {
   readonly kind: 'own';
-  /** Its kind for users: in `--faults`, in records and on pages. */
+  /** The kind that users see in `--faults`, records and reports. */
   readonly name: string;
   readonly target: Target;
 }

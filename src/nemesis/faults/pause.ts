@@ -51,8 +51,9 @@ export const pause: FaultType<PauseFault> = {
 };
 
 /**
- * A pause had an effect if every node that answered before it stopped answering. It ends with the
- * process: Docker wakes a container to stop it, and the next process was never paused.
+ * A pause had an effect if every node that answered before it stopped answering. A pause ends when
+ * the process is stopped, because Docker unpauses a container to stop it, and the next process was
+ * never paused.
  *
  * @param findStopNs when another fault began to stop a node
  */

@@ -15,7 +15,8 @@ export interface PowerCutFault extends Timed {
 }
 
 /**
- * A torn cut keeps all renames and some data, so it hides the missing syncs that the others show.
+ * The share of torn power cuts. A torn cut keeps all renames and some data, so it hides missing
+ * syncs that an ordinary power cut reveals.
  */
 const TORN_PERCENT = 30;
 
@@ -60,7 +61,7 @@ function drawTarget(random: Random, aim: Aim, { nodes }: DrawContext): Target {
   return draw < 7 ? 'leader' : { node: random.pick(nodes) };
 }
 
-/** Makes some power cuts in containers torn. Elsewhere it takes no number from `random`. */
+/** Makes some power cuts in containers torn. In other runtimes, it does not advance `random`. */
 export function drawTorn(random: Random, { system }: DrawContext): Pick<PowerCutFault, 'torn'> {
   const isTorn = system && getTraits(system).usesContainers && random.chance(TORN_PERCENT);
   return isTorn ? { torn: true } : {};

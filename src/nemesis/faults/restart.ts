@@ -14,7 +14,9 @@ export interface RestartFault extends Timed {
 
 const ROLLING_PERCENT = 30;
 
-/** What every deployment does. It runs the code for shutting down, which no crash reaches. */
+/**
+ * Every deployment restarts nodes. This exercises the shutdown code, which a crash never reaches.
+ */
 export const restart: FaultType<RestartFault> = {
   describe: 'Nodes restart one at a time, each with its stop signal and grace period.',
   noun: 'a restart',
@@ -50,7 +52,7 @@ export const restart: FaultType<RestartFault> = {
         work = restartEach().finally(() => {
           isDone = true;
         });
-        // `heal` throws its error.
+        // `heal` rethrows any error.
         work.catch(() => {});
       },
       heal: () => work,

@@ -25,7 +25,7 @@ export interface SkewFault extends Timed {
 const MAX_OFFSET_MS = 100 * 24 * 3_600_000;
 const MIN_RATE = 0.01;
 const MAX_RATE = 100;
-/** A smaller drift hardly finds anything, so it is drawn only if it is the store's bound. */
+/** A smaller drift rarely finds bugs, so it is drawn only if the store's own bound is smaller. */
 const MIN_DRAWN_PERCENT = 10;
 
 export const skew: FaultType<SkewFault> = {

@@ -8,7 +8,7 @@ import { endpointNames } from '../targets/links.ts';
 import { type FaultScene, nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import type { Effect, FaultSnapshots, Plan, Timed } from './fault-type.ts';
 
-/** How a kind of fault takes nodes down, and its words for that. */
+/** How a kind of fault takes nodes down, and the verb that describes it. */
 export interface TakeDownMethod {
   readonly how: Kill;
   /** `crashed`, `cut the power to`. */
@@ -16,7 +16,7 @@ export interface TakeDownMethod {
 }
 
 /**
- * Takes nodes down and restarts them. It had an effect if each of them restarted as a new
+ * Takes nodes down and restarts them. The fault had an effect if each of them restarted as a new
  * incarnation, or stopped answering and is slow to start. Nodes that another fault had already
  * taken down do not count.
  */
@@ -55,8 +55,8 @@ export function areBack(
   now: ClusterSnapshot,
   changes: Changes,
 ): 'yes' | 'no' | 'held' {
-  // If a node did not answer before, nobody can tell whether it restarted. There is nothing to wait
-  // for.
+  // If a node did not answer before the fault, we cannot tell whether it restarted, so there is
+  // nothing to wait for.
   const isBack = (node: NodeId) => before.status(node) === null || hasRestarted(node, before, now);
   if (nodes.every(isBack)) return 'yes';
   return nodes.some((node) => changes.isDown(node) || changes.isRestarting(node)) ? 'held' : 'no';

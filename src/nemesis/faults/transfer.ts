@@ -93,7 +93,7 @@ function plan(fault: TransferFault, { snapshot, nodeNames }: FaultScene, changes
   };
 }
 
-/** For a scenario that wants a node to lead which already does. */
+/** The plan for a transfer to a node that is already the leader. */
 function nothingToDo(leader: NodeId, name: string): Plan {
   const what = `${name} already led`;
   return {
@@ -134,7 +134,8 @@ function handOver(to: NodeId): Goal {
 }
 
 /**
- * Transfers leadership to a node. Returns null, or what became of the requests if the time ran out.
+ * Transfers leadership to a node. Returns null on success, or the outcome of the requests if time
+ * ran out.
  */
 export async function makeLead(
   cluster: Cluster,

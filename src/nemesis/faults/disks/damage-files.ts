@@ -10,7 +10,7 @@ export interface FileDamage {
   readonly file: { readonly path: string; readonly bytes: Uint8Array } | null;
   /** What is done, as a phrase. */
   readonly what: string;
-  /** Whether it certainly hits something that the node wrote on purpose, and why we think so. */
+  /** Whether the damage certainly hits data that the node wrote on purpose, and the evidence. */
   readonly hitsData: boolean;
   readonly evidence: string;
   /** False if intact records follow the damage, so that it cannot pass for a torn tail. */
@@ -22,14 +22,15 @@ export interface DamageChoice {
   readonly how: DamageWay;
   /** A part of the path. */
   readonly file?: string | undefined;
-  /** The digits of numbers that clients have written, and that nobody overwrites. */
+  /** The digits of numbers that clients have written, and that are never overwritten. */
   readonly values: readonly string[];
-  /** For `older`: the same files some time ago. Otherwise none. */
+  /** For `how: older`, an earlier copy of the same files. Otherwise empty. */
   readonly older: Files;
 }
 
 /**
- * How often the file is one with kept values. The others may have a vote, or the newest entries.
+ * The chance of choosing a file that contains one of the `values`. Other files may hold a vote or
+ * the newest entries.
  */
 const AIMED_PERCENT = 70;
 
@@ -45,7 +46,7 @@ interface Candidate {
  * Chooses bytes that matter. Stores reserve space that they fill with zeros, so a random offset
  * hardly ever has an effect.
  *
- * @returns a phrase that says why, if there is nothing to damage
+ * @returns the reason as a phrase, if there is nothing to damage
  */
 export function chooseDamage(
   files: Files,
@@ -66,7 +67,7 @@ export function chooseDamage(
     return { file: null, what: 'wiped its disk', evidence, hitsData: true, isDataLost: true };
   }
   const changed = used.filter(({ path, bytes }) => !bytes.equals(older.get(path) ?? bytes));
-  // All files may be new since the copy. Then one is cut short instead.
+  // If no file differs from an older copy, for example because all are new, truncate one instead.
   const possible = changed.length > 0 ? changed : used;
   const withValues = possible.filter((file) => file.values.length > 0);
   const isAimed = withValues.length > 0 && (file !== '' || random.chance(AIMED_PERCENT));
@@ -85,7 +86,10 @@ export function chooseDamage(
   };
 }
 
-/** The lowest bit turns a digit into another one, so that clients can still parse the value. */
+/**
+ * Flips the lowest bit of a value's digit, so that it stays a digit and clients can still parse the
+ * value. In a file without values, flips a random bit.
+ */
 function flipBit({ path, bytes, values }: Candidate, random: Random): FileDamage {
   const hitsData = values.length > 0;
   let offset = hitsData ? random.pick(values) : random.int(countUsed(bytes));

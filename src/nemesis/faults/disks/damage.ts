@@ -13,7 +13,7 @@ export interface DamageFault extends Timed {
   readonly how?: DamageWay | undefined;
   /** A part of the path of the file. Default: the seed chooses. */
   readonly file?: string | undefined;
-  /** Whether to damage the node even if the others may lack something that it has. */
+  /** Whether to damage the node even if it may have data that the other nodes lack. */
   readonly force?: boolean | undefined;
 }
 
@@ -36,7 +36,7 @@ export const damage: FaultType<DamageFault> = {
   evidence: [],
   weakensMajority: true,
   takes: 'node',
-  // A node may stop each time that it meets the damage.
+  // A node may exit every time it encounters the damage.
   restartsNodes: 'often',
   problem: ({ target, how, file }) => {
     if (target === 'all' || (typeof target === 'object' && 'nodes' in target)) {
@@ -64,7 +64,7 @@ export const damage: FaultType<DamageFault> = {
         );
       },
       heal: () => changes.bringUp(fault.id),
-      // The verdict adds what the node made of it.
+      // The verdict later adds how the node handled the damage.
       effect: () => {
         const victim = endpointName(node, scene.nodeNames);
         return typeof result === 'string'

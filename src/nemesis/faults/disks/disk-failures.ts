@@ -32,8 +32,8 @@ export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
 });
 
 /**
- * After a failed sync, Linux never writes its pages, and the next sync succeeds. Containers can do
- * that only on the disks that a run with power cuts has.
+ * After a failed sync, Linux never writes the affected pages, and the next sync succeeds.
+ * Containers can do this only on the disks that are set up for runs with power cuts.
  */
 export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'disk-error',

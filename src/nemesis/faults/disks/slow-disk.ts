@@ -14,8 +14,8 @@ export interface SlowDiskFault extends Timed {
 }
 
 /**
- * Reveals servers that rely on a write before it is on disk. With fast disks, that is hardly ever
- * noticed.
+ * Reveals servers that rely on a write before it is on disk. Fast disks almost always hide that
+ * bug.
  */
 export const slowDisk: FaultType<SlowDiskFault> = {
   describe: 'Writes and syncs slow down on some disks.',
@@ -41,8 +41,8 @@ export const slowDisk: FaultType<SlowDiskFault> = {
   drawing: {
     schedule: 'parallel',
     /**
-     * The leader or a minority of the nodes. If their disks were any slower, the leader would lose
-     * its followers.
+     * Slows the disks of the leader or of a minority of the nodes. With any more latency, the
+     * leader would lose its followers.
      */
     begin:
       (_, { nodes, electionTimeoutMs }) =>

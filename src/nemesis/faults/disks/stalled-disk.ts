@@ -15,7 +15,7 @@ import { measureDiskEffect } from './effect.ts';
 export interface StalledDiskFault extends Timed {
   readonly kind: 'stalled-disk';
   readonly target: Target;
-  /** The crash point at which the stall begins, or `rare`. Default: it begins at once. */
+  /** The crash point at which the stall begins, or `rare`. Default: the stall begins at once. */
   readonly point?: string | undefined;
   /** With a point: which calls wait. Default: `disk`. */
   readonly hold?: Trap['hold'] | undefined;
@@ -68,8 +68,8 @@ export const stalledDisk: FaultType<StalledDiskFault> = {
 };
 
 /**
- * It is in force once the first of its nodes is held, so the next step of a scenario meets that
- * moment.
+ * The fault is in force once the first of its nodes is held at a crash point, so the scenario's
+ * next step runs at exactly that moment.
  */
 function planAtPoint(fault: StalledDiskFault, scene: FaultScene, changes: Changes): Plan {
   const { id, hold = 'disk' } = fault;

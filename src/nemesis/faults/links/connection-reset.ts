@@ -8,7 +8,7 @@ export interface ConnectionResetFault extends Timed, LinkChoice {
   readonly kind: 'connection-reset';
 }
 
-/** Makes a store or its clients retry, without knowing what has arrived. */
+/** Forces a store or its clients to retry without knowing which messages arrived. */
 export const connectionReset: FaultType<ConnectionResetFault> = {
   describe: 'Open connections between nodes, or from clients to a node, break. New ones work.',
   noun: 'a connection reset',

@@ -15,11 +15,11 @@ interface Traffic {
 /**
  * The effect of a fault that stops streams: messages were sent on at least one of them, and none
  * arrived on any. Counters can be compared between two snapshots if the node answered both and did
- * not restart in between. The evidence says if some could not be measured.
+ * not restart in between. The evidence says if some streams could not be measured.
  *
- * @param quietFromNs when everything has arrived that had been on its way before the fault
+ * @param quietFromNs when all messages that were in flight before the fault have arrived
  * @param word what the fault did to the streams
- * @param held those of the streams on which older messages were waiting when the fault began
+ * @param held the streams on which older messages were waiting when the fault began
  */
 export function stoppedEffect(
   streams: readonly LinkStream[],
@@ -38,7 +38,7 @@ export function stoppedEffect(
     };
   }
   const traffic = measureTraffic(streams, during);
-  // What arrived although nothing was sent had been on its way when the fault began.
+  // If messages arrived although none were sent, they were in flight when the fault began.
   const open = traffic.filter((each) => (each.arrived ?? 0) > 0 && each.offered !== 0);
   const leaks = open.filter(({ stream }) => !held.includes(stream));
   if (leaks.length > 0)
@@ -124,7 +124,7 @@ function measureTraffic(
 ): readonly Traffic[] {
   const isOther = ({ from, to }: LinkStream) => from === OTHER_SERVICES || to === OTHER_SERVICES;
   const ends = new Set(streams.filter(isOther).flatMap(({ from, to }) => [from, to]));
-  // One counter of a node has all that was stopped between it and the other services.
+  // Each node has a single counter for all traffic stopped between it and the other services.
   const stopped = [...ends].flatMap((from): Traffic[] => {
     const stream = { from, to: OTHER_SERVICES, carries: 'requests' } as const;
     const offered = from === OTHER_SERVICES ? null : countOffered(stream, during);
@@ -141,8 +141,8 @@ function measureTraffic(
 }
 
 /**
- * How many messages were sent. The harness counts the requests of clients, even while the node is
- * down. So they are compared only over times for which the node's own counter is known.
+ * How many messages were sent. The harness counts client requests even while the node is down, so
+ * only the intervals in which the node's own counter is known are used.
  */
 function countOffered(
   { from, to, carries }: LinkStream,
@@ -174,7 +174,9 @@ function countArrived(
   return measureIncrease(to, during, read, find) === 0 ? 0 : null;
 }
 
-/** The requests that a node received from a client host. It answers as many. */
+/**
+ * The requests that a node received from a client host. The node sends the same number of answers.
+ */
 function countFromClient(
   client: ClientHost,
   node: NodeId,

@@ -15,8 +15,8 @@ import {
 import { stoppedEffect } from './effect.ts';
 
 /**
- * Old messages arrive when the cluster has moved on: requests of a leader that was replaced, votes
- * of an old term.
+ * Holds messages so that they arrive after the cluster has moved on, such as requests from a
+ * replaced leader or votes from an old term.
  * @internal
  */
 export interface HoldFault extends Timed, LinkChoice, Return {

@@ -33,18 +33,18 @@ export interface PartitionFault extends Timed, PartitionShape, Return {
 /** What is cut: all links of a target, one direction, or what passes between groups. */
 export interface PartitionShape extends LinkChoice {
   /**
-   * `leader-minority`: the leader and as many others as still make a minority, against the rest.
-   * Other services join the rest.
+   * `leader-minority`: the leader and as many others as still make a minority, are separated from
+   * the rest. Other services join the rest.
    */
   readonly split?: 'halves' | 'leader-minority' | undefined;
   /**
    * The order in which nodes join the first side of a `split`. The seed decides it before the run.
-   * A node that is no replica joins it if it comes before the first replica.
+   * A non-replica joins the first side if it comes before the first replica.
    */
   readonly order?: readonly NodeId[] | undefined;
   /**
-   * Nodes that are in no group can reach all others. If there is none, other services join the
-   * largest group.
+   * Nodes that are in no group can reach all others. If every node is in a group, other services
+   * join the largest group.
    */
   readonly groups?: readonly (readonly Endpoint[])[] | undefined;
   readonly links?: readonly Link[] | undefined;
@@ -104,7 +104,7 @@ export const partition: FaultType<PartitionFault> = {
   },
   drawing: {
     schedule: 'disruptions',
-    // Of all ways to keep a node away, it costs least time.
+    // This is the fastest way to keep a node away.
     weight: 4,
     suitsRaft: true,
     nodesMin: 2,
@@ -163,8 +163,8 @@ function resolveCut(shape: PartitionShape, scene: FaultScene): Cut {
 }
 
 /**
- * The two sides of a split. The first has `size` of the divided nodes, beginning with `first`, and
- * the other nodes that come before all those in `order`.
+ * The two sides of a split. The first side has `size` of the `divided` nodes, beginning with
+ * `first`, plus any other nodes that precede all `divided` nodes in `order`.
  */
 function divide(
   order: readonly NodeId[],
@@ -180,7 +180,8 @@ function divide(
 }
 
 /**
- * The last of the groups with the most nodes. Undefined if a node is in none, and so reaches all.
+ * The index of the group with the most nodes (the last, in a tie). Undefined if some node is in no
+ * group and therefore reaches all nodes.
  */
 function findLargestGroup(
   groups: readonly (readonly Endpoint[])[],
@@ -194,7 +195,7 @@ function findLargestGroup(
 /**
  * Cuts all links between groups, and names the nodes and other services that still connect them.
  *
- * @param rest the group that the services join which are not nodes. Default: none
+ * @param rest the index of the group that the other services (not nodes) join. Default: none
  */
 function separate(
   groups: readonly (readonly Endpoint[])[],
@@ -223,9 +224,9 @@ function separate(
 }
 
 /**
- * The nodes that can exchange messages only with less than a majority of the voters while these
- * links are cut, even if other nodes or services pass them on. A node that reaches only the leader
- * can still have a write acknowledged.
+ * The nodes that cannot exchange messages with a majority of the voters while these links are cut,
+ * even through other nodes or services. Indirect paths count, because a node that reaches only the
+ * leader can still have a write acknowledged.
  */
 export function withoutMajority(
   links: readonly Link[],
@@ -288,9 +289,9 @@ export function partitionProblem(
 }
 
 /**
- * Draws the `order` of a split. A proxy may be on either side. Of a tier without clients, such as
- * coordinators, only a minority joins the first side: the other side could not fail over without
- * it.
+ * Draws the `order` of a split. A proxy may be on either side. For a role without clients, such as
+ * coordinators, only a minority joins the first side, because the other side needs that role's
+ * majority to fail over.
  */
 function drawOrder(random: Random, system: WithRoles, nodes: readonly NodeId[]): NodeId[] {
   const divided = random.shuffle(listSplitNodes(system, nodes));

@@ -5,7 +5,7 @@ import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
 import { drawLeaderOrNode, type Effect, type FaultType, type Timed } from '../fault-type.ts';
 import { target } from '../fields.ts';
 
-/** Replaces a node by an empty one. It lasts until that one has joined. @internal */
+/** Replaces a node with an empty one. The fault lasts until the new node has joined. @internal */
 export interface ReplaceNodeFault extends Timed {
   readonly kind: 'replace-node';
   readonly target: Target;
@@ -21,11 +21,11 @@ export const replaceNode: FaultType<ReplaceNodeFault> = {
   fields: z.strictObject({ target }),
   abilities: ['replace'],
   evidence: [],
-  // It waits for its turn.
   weakensMajority: true,
   isRequest: true,
+  // `Maintenance` already runs replacements and upgrades one at a time.
   takes: null,
-  // A node that is no member may keep exiting.
+  // A node that is not a member may exit repeatedly.
   restartsNodes: 'often',
   excludes: {
     damage: 'they could destroy two copies of the data',

@@ -11,7 +11,7 @@ export interface UpgradeNodeFault extends Timed {
   readonly target: Target;
 }
 
-/** No seed draws it. `rollOut` makes the moves for which a scenario has no steps. */
+/** This kind is never drawn. `rollOut` makes the moves for which a scenario has no steps. */
 export const upgradeNode: FaultType<UpgradeNodeFault> = {
   describe:
     'In a run with an upgrade, a node shuts down and restarts on the next release, keeping its data.',
@@ -22,9 +22,9 @@ export const upgradeNode: FaultType<UpgradeNodeFault> = {
   fields: z.strictObject({ target }),
   abilities: ['upgrade'],
   evidence: [],
-  // It waits for its turn.
   weakensMajority: true,
   isRequest: true,
+  // `Maintenance` already runs replacements and upgrades one at a time.
   takes: null,
   restartsNodes: 'once',
   plan: (fault, scene, { maintenance }) => {
