@@ -27,7 +27,7 @@ import {
   stepNumbers,
 } from './scenario.ts';
 
-/** As many as a file can have without `repeat`. A run keeps some kB for each. */
+/** The most that a file can have without `repeat`. A run keeps a few kB per background step. */
 const MAX_IN_BACKGROUND = 200_000;
 const TOO_MANY_IN_BACKGROUND = `with their repetitions, more than ${MAX_IN_BACKGROUND / 1000},000 steps would begin in the background, which is the limit. Lower 'repeat', or add a 'wait' between the repetitions.`;
 
@@ -65,7 +65,7 @@ export function checkScenario(scenario: Scenario, environment: Environment): voi
   for (const [step, number] of stepNumbers(scenario.steps)) {
     const path = number.split('.').flatMap((each) => ['steps', Number(each) - 1]);
     const { action, waitUntil } = step;
-    // A classic leaves out or replaces what its store cannot do.
+    // A classic skips or replaces the steps that its store does not support.
     if (waitUntil && !isClassic)
       refuse(
         [...path, step.isExpected ? 'expect' : 'wait-until'],
@@ -135,7 +135,9 @@ function majoritiesProblem({ by, without }: Majorities, environment: Environment
   return problems.find((problem) => problem !== null) ?? null;
 }
 
-/** Such a step is a round of its own, without the run's releases. */
+/**
+ * Checks a `before-upgrade` step, which is played as a separate round without the run's releases.
+ */
 function earlyProblem(step: Step, { steps }: Scenario): string | null {
   if (!steps.includes(step))
     return "'before-upgrade' is within another step. Move it to that step.";
@@ -167,7 +169,7 @@ function clientsProblem(action: ClientsAction, environment: Environment): string
   return `clients: ${system.name} cannot tell which node leads. ${SHOW_LEADER}, or name a node, such as ${nodeName(1, system.nodeNames)}.`;
 }
 
-/** Refuses to send clients only to nodes that have none. */
+/** Rejects a step that sends clients only to nodes that do not serve clients. */
 function onlyProblem({ only }: ClientsAction, { nodes, system }: Environment): string | null {
   if (only === undefined || only === 'all') return null;
   const meant = mayHit(only, listReplicas(system, nodes));
@@ -217,7 +219,7 @@ function timeProblem({ atMs }: Step, { faultPhaseMs }: Environment): string | nu
   return `it starts after ${atMs} ms, but the faults of this run end after ${faultPhaseMs} ms. Raise --duration.`;
 }
 
-/** @param ids the steps that have them */
+/** @param ids the number of the step that uses each id */
 function idProblem(id: string, ids: ReadonlyMap<string, string>): string | null {
   const first = ids.get(id);
   return first === undefined ? null : `step ${first} also has the id '${id}'. Rename one.`;
@@ -282,7 +284,9 @@ function describeCommonNodes(
   return common.length === 0 ? null : endpointNames(common, system.nodeNames);
 }
 
-/** How many steps begin in the background at most, and how long the others wait at least. */
+/**
+ * The most steps that can begin in the background, and the least time that the other steps wait.
+ */
 function measureSteps(
   steps: readonly Step[],
   phaseMs: number,

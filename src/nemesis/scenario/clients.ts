@@ -10,11 +10,11 @@ export interface ClientOrders {
   readonly writers?: number | undefined;
   readonly readers?: number | undefined;
   readonly scouts?: number | undefined;
-  /** The percentage of clients that may wait through a failover at a time. */
+  /** The percentage of clients that may be waiting through a failover at the same time. */
   readonly patient?: number | undefined;
   /** The percentage of changes that are deletes, if the client has that function. */
   readonly deletes?: number | undefined;
-  /** At most so many events back, the watcher that roams resumes. */
+  /** The roaming watcher resumes at most this many events back. */
   readonly rewind?: number | undefined;
   /** Whether the writes only fill the log, so that they are as cheap as possible. */
   readonly fill?: boolean | undefined;
@@ -22,20 +22,20 @@ export interface ClientOrders {
 
 /** How the clients' writes have fared since some time. */
 export interface WriteService {
-  /** Of those that began since then. */
+  /** Counts only the writes that began since that time. */
   readonly answered: number;
   readonly unanswered: number;
-  /** Those that have not ended yet. They count as neither. */
+  /** The writes that are still in progress. They count as neither answered nor unanswered. */
   readonly pending?: number;
-  /** Those of the answered ones that succeeded. */
+  /** The answered writes that succeeded. */
   readonly written: number;
-  /** When the first of these did, on the run's clock. */
+  /** When the first write succeeded, on the run's clock. */
   readonly writtenNs?: number | undefined;
-  /** Whether the latest writes have all failed, for longer than by chance. */
+  /** Whether the latest writes have all failed, for longer than chance would explain. */
   readonly hasStoppedWriting?: boolean;
-  /** Whether any operation has succeeded, a read too. */
+  /** Whether any operation has succeeded, including reads. */
   readonly hasServed?: boolean;
-  /** The nodes through which one has. A driver names none. */
+  /** The nodes through which an operation has succeeded. A driver reports no nodes. */
   readonly servers: readonly NodeId[];
 }
 

@@ -14,11 +14,11 @@ interface Condition {
   readonly evidence: readonly EvidenceKind[];
   /** What a system may report instead. */
   readonly orEvidence?: EvidenceKind;
-  /** For one that stays true once it is. */
+  /** A longer polling interval, for a condition that stays true once it holds. */
   readonly pollMs?: number;
   /**
    * @param oldLeader the leader that the last fault hit
-   * @param first when the wait began
+   * @param first the snapshot from when the wait began
    * @param measure how clients have fared since then
    */
   holds(
@@ -42,7 +42,9 @@ interface WatchedRun extends Pick<ClientControl, 'measureService'> {
   readonly areFaultsOver?: () => boolean;
 }
 
-/** A state that the run knows without asking a node, which may be slow to answer just then. */
+/**
+ * A condition that the run can check without asking a node, which may be slow to answer just then.
+ */
 interface RunCondition {
   readonly pauseMs: number;
   isMet(run: WatchedRun, sinceNs: number): boolean;
@@ -145,7 +147,7 @@ function findRunCondition(name: ConditionName): RunCondition | undefined {
   return { pauseMs: 200, isMet: (run, sinceNs) => run.measureService(sinceNs).written >= writes };
 }
 
-/** What a system would have to report to show a condition. Undefined if it lacks nothing. */
+/** Evidence that the condition needs but the system does not report. Undefined if there is none. */
 export function findMissingEvidence(
   name: ConditionName,
   reported: ReadonlySet<EvidenceKind>,
@@ -164,7 +166,7 @@ export function explainBlindness(unseen: ConditionName): string {
   return `nothing shows whether ${unseen}`;
 }
 
-/** Only for one about the nodes. */
+/** Only for conditions that observe the nodes, not for a `RunCondition`. */
 export function getCondition(name: ConditionName): Condition {
   const node = nodeIn(name);
   if (node === null) return CONDITIONS[name as GeneralCondition];
@@ -241,8 +243,8 @@ export async function waitForCondition(
 }
 
 /**
- * A signal that stops with the run, and also after a third of a wait for writes if fewer than 30 %
- * of them have succeeded by then.
+ * A signal that stops when the run stops. In a wait for a number of writes, it also stops if fewer
+ * than 30% of them have succeeded after a third of the time.
  */
 export function endSlowFill(
   name: ConditionName,

@@ -12,15 +12,15 @@ export interface Beginning {
    */
   readonly disruption: 'apart' | 'close' | null;
   /**
-   * The step is left out if the scenario is later than this. Infinite for the first fault of a
-   * kind.
+   * The step is skipped if the scenario is delayed by more than this. Infinite for the first fault
+   * of a kind.
    */
   readonly slackMs: number;
   /** A longer delay would push the first fault of some kind out of the run. */
   readonly maxDelayMs: number;
 }
 
-/** A fault beside the disruptions has had its time. */
+/** The planned end of a fault that is not a disruption. */
 interface Ending {
   readonly atMs: number;
   readonly ends: FaultAction;
@@ -29,7 +29,7 @@ interface Ending {
 /**
  * The beginnings and endings of steps, in the order of their times.
  *
- * @param steps in that order too
+ * @param steps sorted by time
  */
 export function listCues(
   steps: readonly Step[],

@@ -22,9 +22,9 @@ interface PlayedStep {
   readonly names: NodeNames;
   /** The number of each step of its scenario. */
   readonly numbers: ReadonlyMap<Step, string>;
-  /** Set if it has only waited, because its round has ended there. */
+  /** Set if the step only waited and did not act, because the round ended there. */
   readonly isGivenUp: boolean;
-  /** What its fault has done, as in the record of that fault. */
+  /** What the step's fault did, as in the record of that fault. */
   readonly what: string | undefined;
 }
 

@@ -177,7 +177,10 @@ function toRunNeeds(file: z.output<typeof run>): RunNeeds {
   };
 }
 
-/** @param numbers counts all steps, also repeated ones, because they name faults without an `id` */
+/**
+ * @param numbers counts all steps, also repeated ones, because a fault without an `id` is named
+ * after its step's number
+ */
 function toSteps(steps: readonly FileStep[], numbers: { count: number }): readonly Step[] {
   return steps.map((step) => toStep(step, numbers));
 }

@@ -20,7 +20,7 @@ interface PacedRound
     Pick<FaultContext, 'cluster' | 'changes' | 'stop' | 'endNs' | 'electionTimeoutMs'> {
   readonly faults: RoundFaults;
   readonly startNs: number;
-  /** How far the steps may get ahead of their times. */
+  /** How far the steps may run ahead of their planned times. */
   readonly maxLeadMs: number;
   /** Resolves when the step is done. Never rejects. */
   readonly begin: (step: Step) => Promise<void>;
@@ -37,14 +37,14 @@ interface Disruption {
  * start, so at fixed times, faults would hit nodes that are still down, or leave a healthy store
  * alone.
  *
- * All times move by one delay. It grows while a disruption waits for the store, and shrinks when
- * the store has recovered before the next step is due.
+ * All times are shifted by the same delay, which grows while a disruption waits for the store, and
+ * shrinks when the store has recovered before the next step is due.
  */
 export class Pacer {
   readonly #round: PacedRound;
   /** Negative if the steps are ahead of their times. */
   #delayMs = 0;
-  /** The faults that wait for the end of another one of their kind. */
+  /** The faults that are waiting for another fault of the same kind to end. */
   readonly #waiting = new Map<FaultKind, Promise<void>>();
 
   constructor(round: PacedRound) {
@@ -82,7 +82,8 @@ export class Pacer {
   }
 
   /**
-   * Disruptions that were planned close together stay so, but wait for a target that is starting.
+   * Disruptions that were planned close together stay close, but wait for a target that is
+   * starting.
    */
   async #waitForStore(cue: Beginning, last: Disruption): Promise<void> {
     await last.begun;
@@ -99,7 +100,10 @@ export class Pacer {
     this.#delayFrom(cue.atMs, cue);
   }
 
-  /** A sequence takes an unknown time, so it also gives way to a fault that is in danger. */
+  /**
+   * A sequence takes an unknown time, so it is also skipped if it could push the first fault of
+   * some kind out of the run.
+   */
   #isTooLate({ step, slackMs, maxDelayMs }: Beginning): boolean {
     if (step.action?.type === 'sequence' && this.#delayMs >= maxDelayMs) return true;
     return slackMs < Infinity && (this.#isOver || this.#delayMs > slackMs);
@@ -120,8 +124,8 @@ export class Pacer {
   }
 
   /**
-   * A fault waits for the overdue ones of its kind. If another one is waiting already, it is left
-   * out.
+   * Begins a step once the overdue faults of its kind have ended. The step is skipped if another
+   * fault of that kind is already waiting.
    */
   #beginInTurn(step: Step): void {
     const { begin, faults } = this.#round;
@@ -139,7 +143,7 @@ export class Pacer {
   }
 
   /**
-   * Returns a test to poll: whether the store has recovered from the last trouble, at least so long
+   * Returns a check to poll: whether the store recovered from the last trouble at least `forMs`
    * ago.
    */
   #watchService(isInTrouble: () => boolean, forMs: number): () => boolean {
@@ -165,7 +169,7 @@ export class Pacer {
     this.#delayMs = Math.max(this.#delayMs, Math.min(this.#nowMs - plannedMs, maxDelayMs));
   }
 
-  /** Waits until something holds, a time of the round has come, or the faults are over. */
+  /** Waits until `holds` is true, the round reaches the given time, or the fault phase is over. */
   async #waitUntil(holds: () => boolean, findUntilMs = () => Infinity): Promise<void> {
     const { cluster, startNs, endNs } = this.#round;
     const pauseMs = () => {

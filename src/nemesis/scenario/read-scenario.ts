@@ -29,7 +29,7 @@ const TEXT_KEYS = { names: ['name', 'about', 'id', 'heal', 'fault'], settings: '
  * it.
  *
  * @param nodeNames what users call nodes 1, 2, and so on. The file can also call them n1, n2, …
- * @param roles the file can name one wherever it can name nodes
+ * @param roles the file can name a role wherever it can name nodes
  * @param ownFaults the kinds that the store's client offers
  * @throws UsageError that names the file, the line and the fix
  */
@@ -72,9 +72,7 @@ function withOwnFaults(parent: unknown, names: readonly string[]): unknown {
 /** Keys whose values never name a node. */
 export const WITHOUT_NODES: readonly string[] = ['name', 'about', 'sources', 'run', 'id', 'fault'];
 
-/**
- * Writes `kv1` as `n1`, and `kv1 leads` as `n1 leads`. Words of scenario files keep their meaning.
- */
+/** Writes `kv1` as `n1`, and `kv1 leads` as `n1 leads`. Keywords are left unchanged. */
 function withNodeNumbers(value: unknown, names: readonly string[], key = ''): unknown {
   if (WITHOUT_NODES.includes(key)) return value;
   if (Array.isArray(value)) return value.map((each) => withNodeNumbers(each, names));
@@ -88,7 +86,7 @@ function withNodeNumbers(value: unknown, names: readonly string[], key = ''): un
   return index === -1 ? value : `n${index + 1}${rest}`;
 }
 
-/** Whether a text has a meaning of its own in scenario files, so that it cannot name a node. */
+/** Whether a string is a keyword in scenario files, so that it cannot name a node. */
 export function isWord(value: string): boolean {
   return linkEnd.safeParse(value).success || generalConditions.some((each) => each === value);
 }

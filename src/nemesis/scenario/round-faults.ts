@@ -8,7 +8,10 @@ import { type Fault, type FaultKind, getFaultType, getKind } from '../faults/lis
 import type { FaultScene } from '../targets/target.ts';
 import type { FaultAction, HealAction } from './scenario.ts';
 
-/** In a shorter time, even a link in use may carry no message that could be counted. */
+/**
+ * A fault must last this long to have certainly had no effect. In a shorter time, even a link in
+ * use may carry no message that could be counted.
+ */
 const CERTAIN_NS = NS_PER_S;
 
 /** What the faults of one round need from their run. */
@@ -20,7 +23,9 @@ export interface RoundFaultsContext extends Omit<FaultContext, 'oldLeader'> {
 
 /** The faults that the steps of one round inject and heal. */
 export class RoundFaults {
-  /** Before the first fault, who led when the round began. */
+  /**
+   * The leader that the last fault hit or elected or, until then, the leader when the round began.
+   */
   oldLeader: NodeId | null = null;
   /** The followers when the round began. */
   oldFollowers: readonly NodeId[] = [];
@@ -40,14 +45,14 @@ export class RoundFaults {
     return this.#chosen(({ forMs }) => forMs === undefined).some(({ isOver }) => !isOver);
   }
 
-  /** Whether all that have begun are healed and measured. */
+  /** Whether all faults that have begun are healed and measured. */
   get areAllOver(): boolean {
     return (
       this.#injecting.size === 0 && this.#chosen(() => true).every(({ record }) => record !== null)
     );
   }
 
-  /** Those that are in force, or whose nodes have not been seen again. */
+  /** The disruptions that are in force, or whose nodes have not been seen again. */
   get unmeasuredDisruptions(): readonly FaultInForce[] {
     const disruptions = this.#chosen(
       ({ fault }) => getFaultType(fault).drawing.schedule === 'disruptions',
@@ -55,7 +60,7 @@ export class RoundFaults {
     return disruptions.filter(({ record }) => record === null);
   }
 
-  /** Whether the store is working on a fault of its client. */
+  /** Whether the store is working on a fault that its client defines. */
   get isInOwnFault(): boolean {
     return [...this.#injecting].some(({ fault }) => fault.kind === 'own');
   }
@@ -135,7 +140,7 @@ export class RoundFaults {
     return this.#injected.get(action)?.at(-1)?.what;
   }
 
-  /** As `FaultInForce.shortfall`, for the first fault of an action that has one. */
+  /** As `FaultInForce.shortfall`, for the first of an action's faults that has a shortfall. */
   findShortfall(action: FaultAction): string | null {
     return this.#injected.get(action)?.find(({ shortfall }) => shortfall)?.shortfall ?? null;
   }

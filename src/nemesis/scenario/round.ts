@@ -41,13 +41,13 @@ export interface RoundRecord {
   readonly round: number;
   /** What went wrong; null if nothing did. */
   readonly problem: string | null;
-  /** Set if nothing went wrong, but it was played blind, because it did not see this condition. */
+  /** Set if the round had no problem but was played blind, because it never saw this condition. */
   readonly unseen?: ConditionName;
-  /** Set if it has a problem, and the time for faults was over by its end. */
+  /** Set if the round has a problem, and the time for faults ran out before the round ended. */
   readonly isCutShort?: true;
-  /** Set if it is one of many different chains, so that its run does not depend on it. */
+  /** Set if the round is one of many different chains, so that the run does not depend on it. */
   readonly isOfTour?: true;
-  /** Its first steps, in the order in which they began. Missing for random faults. */
+  /** The round's first steps, in the order in which they began. Missing for random faults. */
   readonly steps?: readonly StepRecord[];
 }
 
@@ -57,7 +57,7 @@ export interface StepRecord {
   readonly number: string;
   /** What it did, in words. */
   readonly text: string;
-  /** On the run's clock: when it began to wait, and when it had acted or given up. */
+  /** On the run's clock: when the step began to wait, and when it finished acting or gave up. */
   readonly startNs: number;
   readonly endNs: number;
   /** Whether its condition came true. Missing if it has none. */
@@ -66,7 +66,7 @@ export interface StepRecord {
 
 /** How long to wait for a condition if the step has no limit. */
 const PATIENCE_MS = 10_000;
-/** A round with `repeat` may have thousands. */
+/** A round with `repeat` may have thousands of steps. */
 const MAX_STEP_RECORDS = 100;
 
 /** One round of a scenario: all of its steps once. */
@@ -89,7 +89,7 @@ export class Round {
   #isOver = false;
   readonly #stepRecords: StepRecord[] = [];
   readonly #seen = new Set<ConditionName>();
-  /** The condition that has ended the round, because it did not come true. */
+  /** The condition that ended the round by not coming true. */
   missed: ConditionName | undefined;
 
   constructor(scenario: Scenario, number: number, context: RoundContext) {
@@ -131,7 +131,7 @@ export class Round {
     for (let i = 0; i < this.#background.length; i++) await settled(this.#background[i]);
     this.#isOver = true;
     if (this.#orders !== null) this.#order({});
-    // An earlier fault without effect may be why a later step failed.
+    // An earlier fault that had no effect may be why a later step failed.
     problem = this.#findFailedFault(withRepeated(untimed)) ?? problem ?? this.#findShortfall();
     for (const expectation of expectations) problem ??= await expectation;
     const records = this.#stepRecords.sort((a, b) => a.startNs - b.startNs);
@@ -148,8 +148,8 @@ export class Round {
   }
 
   /**
-   * Observes the nodes at the start of the round. Their leader is the old leader until a fault hits
-   * another one. Waits for one if steps may refer to it.
+   * Observes the nodes at the start of the round. The current leader is the `old-leader` until a
+   * fault hits another leader. Waits for a leader if steps may refer to it.
    */
   async #lookAtRoles(mayWait: boolean): Promise<ClusterSnapshot> {
     const { cluster, stop, endNs } = this.#context;
@@ -227,9 +227,9 @@ export class Round {
     this.#inBackground(work);
   }
 
-  /** Waits for those of these steps that have gone to the background. */
+  /** Waits for any of these steps that are running in the background. */
   async #rejoin(steps: readonly Step[]): Promise<void> {
-    // A step comes before those within it, so it has started them all when their turn comes.
+    // A step is listed before its inner steps, so it has started them all before we wait for them.
     for (const step of withRepeated(steps))
       for (const work of this.#detached.get(step) ?? []) await settled(work);
   }
@@ -264,8 +264,8 @@ export class Round {
   }
 
   /**
-   * Chains and other random faults take what they get. They follow the cluster, or are sequences
-   * with a time.
+   * Finds a fault that ended before the writes of its `until`. Chains and other random faults are
+   * exempt. They are recognised as timed steps that follow the cluster or are sequences.
    */
   #findShortfall(): string | null {
     const { steps, followsCluster } = this.#scenario;
@@ -311,7 +311,10 @@ export class Round {
     return failure === null ? null : this.#about(step, failure);
   }
 
-  /** Nobody has written the steps of random faults, so nobody asks what became of them. */
+  /**
+   * Records a step, except in a drawn scenario, where no user wrote the steps or needs their
+   * results.
+   */
   #record(step: Step, startNs: number, wasMet: boolean | undefined, isGivenUp = false): void {
     if (this.#scenario.name === DRAWN || this.#stepRecords.length >= MAX_STEP_RECORDS) return;
     const number = this.#stepNumbers.get(step) ?? '';
@@ -341,7 +344,7 @@ export class Round {
     return holds;
   }
 
-  /** Another fault would only excuse the nodes that cannot start. */
+  /** Waits while nodes keep failing to start, because another fault would excuse those failures. */
   async #awaitStarts(): Promise<void> {
     const { cluster } = this.#context;
     await poll(() => !cluster.hasFailingStarts, {

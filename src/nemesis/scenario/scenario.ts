@@ -15,11 +15,12 @@ export interface Scenario {
   readonly name: string;
   /** A sentence for `--help` and the report. */
   readonly about?: string | undefined;
-  /** The bugs and papers behind it: an address for each title. */
+  /** The bugs and papers behind the scenario: a URL for each title. */
   readonly sources?: Readonly<Record<string, string>> | undefined;
   /**
-   * Whether it is played as a classic: its times are scaled from an election timeout of 1 s, the
-   * seed varies its rounds, and a round that misses its situation makes the next one wait longer.
+   * Whether the scenario is played as a classic: its times are scaled from an election timeout of 1
+   * s, the seed varies its rounds, and a round that misses its situation makes the next one wait
+   * longer.
    */
   readonly isClassic?: boolean | undefined;
   readonly run?: RunNeeds | undefined;
@@ -47,23 +48,23 @@ export interface ChainPlan {
   readonly seed: number;
   readonly nodes: readonly NodeId[];
   readonly electionTimeoutMs: number;
-  /** One of each kind. A cluster that is prepared for these is prepared for any chain. */
+  /** One fault of each kind. A cluster that is prepared for these is prepared for any chain. */
   readonly faults: readonly FaultBody[];
-  /** Otherwise the user has asked for them, and each must have an effect. */
+  /** False if the user asked for these kinds, in which case each must have an effect. */
   readonly areKindsDrawn: boolean;
   /** Missing in a run that belongs to no night. */
   readonly orders?: ChainOrders | undefined;
   /** Set if all chains are rounds of this classic. */
   readonly classic?: { readonly file: Scenario; readonly rounds: number } | undefined;
-  /** The classics with which it begins, one round of each. */
+  /** The classics that the run begins with, one round of each. */
   readonly tour?: TourPlan | undefined;
-  /** The way in which its clocks are skewed. Default: the seed chooses */
+  /** How the run's clocks are skewed. Default: the seed chooses */
   readonly skew?: SkewWay | undefined;
   /** What clients do between chains, and what a chain may change. */
   readonly clients: {
     readonly usual: Load;
     readonly mayChangeRate: boolean;
-    /** Whether the workload goes on if its clients only read, or only write. */
+    /** Whether the workload still works if its clients only read, or only write. */
     readonly mayChangeMix: boolean;
   };
 }
@@ -85,7 +86,9 @@ export type Load = Omit<ClientsAction, 'type'>;
 export interface Majorities {
   readonly by: 'crash' | 'partition' | 'pause';
   readonly without: readonly (readonly NodeId[])[];
-  /** Whether the leader changes places with the first node of each minority that lacks it. */
+  /**
+   * Whether the leader is swapped with the first node of each minority that does not include it.
+   */
   readonly leaders?: boolean | undefined;
 }
 
@@ -107,7 +110,7 @@ export interface Step {
   readonly waitMs?: number | undefined;
   /** Whether the next step begins without waiting for this one. @internal */
   readonly isInBackground?: boolean | undefined;
-  /** Whether it is played alone, before the other steps and the rollout begin. @internal */
+  /** Whether the step is played alone, before the other steps and the rollout begin. @internal */
   readonly isBeforeUpgrade?: boolean | undefined;
   readonly action?: Action | undefined;
 }
@@ -123,7 +126,7 @@ export interface FaultAction {
   readonly type: 'fault';
   readonly id: string;
   readonly forMs?: number | undefined;
-  /** What ends it sooner. */
+  /** What ends the fault sooner. */
   readonly until?: Until | undefined;
   readonly fault: FaultBody;
   /** In a classic: the kinds that the seed may use instead, on the same target. */
@@ -151,13 +154,16 @@ export interface ClientsAction {
   /** The percentages of clients that only write and that only read. The others do both. */
   readonly writers?: number | undefined;
   readonly readers?: number | undefined;
-  /** So many clients, at most half of all, only probe the old and the new leader after a change. */
+  /**
+   * This many clients (at most half of all) do nothing but probe the old and the new leader after a
+   * leader change.
+   */
   readonly scouts?: number | undefined;
   /** The percentage of clients that wait through a failover. */
   readonly patient?: number | undefined;
   /** The percentage of changes that are deletes, if the client has that function. */
   readonly deletes?: number | undefined;
-  /** At most so many events back, the watcher that roams resumes. */
+  /** The roaming watcher resumes at most this many events back. */
   readonly rewind?: number | undefined;
   /** As in `ClientOrders`. */
   readonly fill?: boolean | undefined;
@@ -171,13 +177,14 @@ export interface RepeatAction {
 }
 
 /**
- * Steps that belong together, one after the other. They have no `atMs`. After the last one, or one
- * that fails, their faults without a length are healed. When all are over, clients go on as before.
+ * Steps that belong together, one after the other. They have no `atMs`. After the last step, or a
+ * step that fails, their faults without a duration are healed. When all the faults are over,
+ * clients return to their earlier behaviour.
  * @internal
  */
 export interface SequenceAction {
   readonly type: 'sequence';
-  /** Set if it is one round of the classic with this name. */
+  /** Set if the sequence is one round of the classic with this name. */
   readonly name?: string | undefined;
   /** Such a round is played blind, unless one of its steps sees this condition. */
   readonly blindUnless?: ConditionName | undefined;
@@ -198,7 +205,7 @@ export function listInner({ action }: Step): readonly Step[] {
   return action !== undefined && 'steps' in action ? action.steps : [];
 }
 
-/** The name of the classic of which a step is a round. Undefined if it is none. */
+/** The name of the classic if the step is a round of one. Otherwise undefined. */
 export function nameClassic({ action }: Step): string | undefined {
   return action?.type === 'sequence' ? action.name : undefined;
 }
@@ -208,7 +215,7 @@ export function getBlindUnless({ action }: Step): ConditionName | undefined {
   return action?.type === 'sequence' ? action.blindUnless : undefined;
 }
 
-/** These steps, each followed by those within it. */
+/** These steps, each followed by its inner steps. */
 export function withRepeated(steps: readonly Step[]): readonly Step[] {
   return steps.flatMap((step) => [step, ...withRepeated(listInner(step))]);
 }
@@ -260,7 +267,7 @@ export function stepNumbers(steps: readonly Step[], prefix = ''): ReadonlyMap<St
   );
 }
 
-/** When a step with a time, and its fault, are over. */
+/** When a timed step and its fault are over. */
 export function findEndMs({ atMs = 0, limitMs = 0, waitMs = 0, action }: Step): number {
   return atMs + limitMs + waitMs + ((action?.type === 'fault' && action.forMs) || 0);
 }

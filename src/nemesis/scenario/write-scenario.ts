@@ -5,7 +5,7 @@ import { type Scenario, withRepeated } from './scenario.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Their values are the user's own text. */
+/** The keys whose values are the user's own text. */
 const TEXT_KEYS = [...WITHOUT_NODES.filter((key) => key !== 'run'), 'settings', 'file', 'type'];
 
 /**
