@@ -6,17 +6,17 @@ import type { FaultRecord } from '../fault-record.ts';
 import { type FaultKind, getFaultType, isKill, selectKinds } from '../faults/list.ts';
 import { between, listStreams } from '../targets/links.ts';
 
-/** While one of these is in force, its nodes are simply absent. */
+/** The kinds of fault whose nodes are simply absent while the fault is in force. */
 const ABSENCES: readonly FaultKind[] = selectKinds(
   ({ group, leavesNodes }) => group === 'process' && leavesNodes,
 );
 
-/** Follows the faults of a run, and knows whether they leave a majority that must serve. */
+/** Tracks the faults of a run to decide whether they leave a majority that must serve. */
 export class HealthyMajority {
   readonly #nodes: readonly NodeId[];
   readonly #system: WithRoles;
   readonly #changes: Changes;
-  /** The faults that have not ended, by their ids. Null while one is being injected. */
+  /** The faults that have not ended, by id. The record is null while a fault is being injected. */
   readonly #open = new Map<string, FaultRecord | null>();
   /** A node may refuse to work after a failure of its disk, until it is restarted. */
   readonly #failedDisks = new Set<NodeId>();

@@ -16,12 +16,12 @@ import { between, listStreams } from '../targets/links.ts';
 import { sleepUntil } from '../wait.ts';
 import { HealthyMajority } from './healthy-majority.ts';
 
-/** Time for two of the longest elections. Faults that must unseat a leader last for three. */
+/** Enough for two of the longest elections. Faults that must unseat a leader last for three. */
 const STANDSTILL = { elections: 4, minMs: 1000 };
-/** A single write may have been lost with a node, or may have only just begun. */
+/** One unanswered write is not enough: it may have been lost with a node, or only just begun. */
 const MIN_WRITES = 2;
 
-/** A healthy majority had taken no write for a while when a fault was healed. @internal */
+/** A healthy majority had accepted no writes for a while when a fault was healed. @internal */
 export interface StandstillRecord {
   readonly nodes: readonly NodeId[];
   /** The time in which clients could write to that majority, on the run's clock. */
@@ -31,32 +31,35 @@ export interface StandstillRecord {
   readonly isLeaderless: boolean;
 }
 
-/** What noticing and prolonging a standstill need from its run. */
+/** What `Standstills` needs from the run. */
 export interface StandstillRun {
-  /** Whether it is an outage if it lasts. Otherwise it can only raise a doubt. */
+  /** Whether a lasting standstill is an outage. Otherwise it can only raise a doubt. */
   readonly mayBeOutage: boolean;
-  /** Faults then stay until a majority has been without a leader for so long, or not at all if 0. */
+  /**
+   * If `mayBeOutage` is false, faults stay in force until a leaderless majority has answered no
+   * write for this long. With 0, they are not prolonged.
+   */
   readonly doubtMs: number;
   recordStandstill(standstill: StandstillRecord): void;
   /** The election timeout by which faults are timed. */
   readonly failoverMs: number;
-  /** Keeps the fault phase from ending before `watch` has. */
+  /** Keeps the fault phase from ending until `watch` has finished. */
   allowOvertime(watch: () => Promise<void>): Promise<void>;
   /** Must stop the faults. */
   endFaults(): void;
   record(majority: MajorityRecord): void;
 }
 
-/** Gives the faults of a context the rule of `Standstills`. */
+/** Returns a context whose faults are prolonged during a standstill. See `Standstills`. */
 export function withStandstills(context: MajorityContext, run: StandstillRun): RoundContext {
   const standstills = new Standstills(context, run);
   return { ...context, ...standstills.hooks, standstills };
 }
 
 /**
- * Keeps all faults as they are if a healthy majority takes no write when one of them is due to
+ * Keeps all faults as they are if a healthy majority is accepting no writes when a fault is due to
  * heal. Healing would hide an outage that lasts until a certain node returns. Unless the store
- * stands still, this neither waits nor looks at a node, so it changes no other run.
+ * stands still, this class neither waits nor observes a node, so other runs are unaffected.
  */
 class Standstills implements StandstillGate {
   current: Promise<void> | null = null;
@@ -67,7 +70,7 @@ class Standstills implements StandstillGate {
   #orders: ClientOrders = {};
   /** The healthy majority to which clients may write, and since when. */
   #majority: { readonly nodes: readonly NodeId[]; readonly sinceNs: number } | null = null;
-  /** Set when a standstill has had its whole time. Another one would take as long. */
+  /** Set once a standstill has used up the full wait, because the next one would take as long. */
   #hasGivenUp = false;
 
   constructor(context: MajorityContext, run: StandstillRun) {
@@ -76,7 +79,7 @@ class Standstills implements StandstillGate {
     this.#health = new HealthyMajority(context.cluster.nodes, context, context.changes);
   }
 
-  /** Through these, it learns what faults and clients do. */
+  /** Wrappers of the context's callbacks, through which this class tracks faults and clients. */
   get hooks(): Pick<RoundContext, 'onApply' | 'record' | 'steerClients'> {
     const { onApply, record, steerClients } = this.#context;
     return {
@@ -158,14 +161,14 @@ class Standstills implements StandstillGate {
       const hasServed = isInDoubt ? null : result.hasServed;
       this.#run.record({ ...result, hasServed });
       this.#hasGivenUp = hasServed !== true;
-      // Later faults are timed for a fast clock, and the wait has ended that.
+      // Later faults are timed for a fast clock, but the wait has switched to normal speed.
       const { fastClock, speed = 1 } = cluster;
       const isSlowed = fastClock && result.lastedNs >= findPatienceNs(this.#context) / speed;
       if (hasServed === false || isSlowed) this.#run.endFaults();
     });
   }
 
-  /** Records a standstill that does not end in the time for a failover. The verdict weighs it. */
+  /** Records a standstill that lasts longer than a failover should, for the verdict to assess. */
   async #raiseDoubt(
     nodes: readonly NodeId[],
     sinceNs: number,
@@ -200,7 +203,7 @@ class Standstills implements StandstillGate {
       if (status === null || status.role === 'unknown') return false;
       const restartNs = this.#health.getRestartNs(node);
       if (status.role !== undefined || restartNs === undefined) return true;
-      // Without a role, its status shows only that its port is open.
+      // If a node reports no role, its status shows only that its port is open.
       return measureService(runStartNs + restartNs).servers.includes(node);
     };
     const streams = listStreams(between(nodes.map((node) => [node])));
@@ -213,7 +216,10 @@ class Standstills implements StandstillGate {
     );
   }
 
-  /** A fault may have been healing already, or a node may have exited meanwhile. */
+  /**
+   * Whether the same majority is still healthy, without restarts. A fault may already have been
+   * healing, or a node may have exited meanwhile.
+   */
   async #hasLasted(nodes: readonly NodeId[], before: ClusterSnapshot): Promise<boolean> {
     const after = await ClusterSnapshot.of(this.#context.cluster);
     return (
