@@ -40,7 +40,7 @@ export function mayHit(target: Target, nodes: readonly NodeId[]): readonly NodeI
   return 'node' in target ? [target.node] : target.nodes;
 }
 
-/** How far clocks will differ from the true rate at most, in parts per million. */
+/** The largest deviation of any clock from the true rate, in parts per million. */
 export function findClockDriftPpm(scenario: Scenario): number {
   const rates = listPlannedFaults(scenario).map(({ fault }) =>
     fault.kind === 'skew' ? (fault.rate ?? 1) : 1,

@@ -48,7 +48,10 @@ function exists(from: Endpoint, to: Endpoint, carries: LinkStream['carries']): b
 /** For each client host, the nodes from which it can get no answer. */
 export type CutClients = Partial<Record<ClientHost, readonly NodeId[]>>;
 
-/** What it means for clients if nothing passes these links. Undefined if none is theirs. */
+/**
+ * The nodes that each client host loses if these links are cut. Undefined if no link involves a
+ * client.
+ */
 export function findCutClients(links: readonly Link[]): CutClients | undefined {
   const cut: CutClients = {};
   for (const { from, to, carries } of listStreams(links)) {
@@ -70,7 +73,7 @@ export function between(groups: readonly (readonly Endpoint[])[]): readonly Link
   );
 }
 
-/** Each of `nodes` against every other one of `all`, both ways. */
+/** The links between each of `nodes` and every other node in `all`, in both directions. */
 export function aroundEach(nodes: readonly NodeId[], all: readonly NodeId[]): readonly Link[] {
   return nodes.flatMap((node) => {
     const others = all.filter((other) => other !== node);

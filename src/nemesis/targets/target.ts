@@ -16,9 +16,10 @@ export const TARGET_NAMES = [
 
 /**
  * What a fault is aimed at. `old-leader` is the leader that the last fault hit or elected.
- * `follower` is a different follower in each round. `old-follower` is the node that it meant when
- * the round began, and `other-follower` the next follower of that time. There is no random target:
- * the seed chooses numbered nodes before the run, so that a repeated run hits the same ones.
+ * `follower` is a different follower in each round. `old-follower` is the node that `follower`
+ * referred to when the round began, and `other-follower` is the next follower at that time. There
+ * is no random target: the seed chooses numbered nodes before the run, so that a repeated run hits
+ * the same ones.
  */
 export type Target =
   | { readonly node: NodeId }
@@ -33,8 +34,8 @@ export interface FaultScene extends WithRoles {
   readonly otherServices?: readonly string[] | undefined;
   readonly snapshot: ClusterSnapshot;
   /**
-   * Before the first fault, who led when the round began. Null if nobody did, or if the system does
-   * not report it.
+   * The leader that the last fault hit or elected or, until then, the leader when the round began.
+   * Null if there was none, or if the system does not report its leader.
    */
   readonly oldLeader: NodeId | null;
   /** The followers when the round began. Default: none */
