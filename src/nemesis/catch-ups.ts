@@ -2,53 +2,56 @@ import { NS_PER_MS } from '../base/time.ts';
 import type { Progress } from '../base/waits.ts';
 import type { Clock, NodeId, NodeStatus, Observation } from '../contract/system.ts';
 
-/** Progress earns at most so many whole waits. */
+/** Progress can extend a wait to at most this many times `patienceMs`. */
 const MAX_WAITS = 10;
-/** A new leader may begin a snapshot anew. One that begins more often than this gets nowhere. */
+/** A new leader may restart a snapshot transfer. Attempts beyond this many are not progress. */
 const MAX_ATTEMPTS = 3;
-/** Logs grow in bursts, so a gap is compared with its size this share of a wait earlier. */
+/** Logs grow in bursts, so a gap is compared with its size this fraction of `patienceMs` ago. */
 const TREND_SHARE = 0.2;
 const RECORD_INTERVAL_NS = 500 * NS_PER_MS;
 
-/** Their units may differ, so each is compared only with the same one of other nodes. */
+/**
+ * These indexes may have different units, so each is compared only with the same index on other
+ * nodes.
+ */
 const INDEXES = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 
 /** A node that had been behind for a while has come closer to the others. @internal */
 export interface CatchUpRecord {
   readonly atNs: number;
   readonly node: NodeId;
-  /** Since the run began to wait for its store; 0 while it does not. */
+  /** How long the run has been waiting for the store; 0 if it is not waiting. */
   readonly lastedNs: number;
-  /** Set if this has earned no more time, because the limit was reached. */
+  /** Set if this progress did not extend the wait, because the limit was reached. */
   readonly isPastLimit?: true;
 }
 
-/** What watching the progress of nodes needs from its run. */
+/** What `CatchUps` needs from the run. */
 interface CatchUpOptions {
   readonly clock: Pick<Clock, 'nowNs'>;
   readonly runStartNs: number;
-  /** How long a whole wait is. */
+  /** The length of a full wait. */
   readonly patienceMs: number;
-  /** A node that keeps up is never behind for so long, however much the log grows. */
+  /** A node that keeps up is never behind for this long, however fast the log grows. */
   readonly lagMs: number;
   record(catchUp: CatchUpRecord): void;
 }
 
-/** One index of a node, on its way to where another node was at `sinceNs`. */
+/** Tracks one index of a node until it reaches `goal`, another node's index at `sinceNs`. */
 interface Chase {
   readonly goal: number;
   readonly sinceNs: number;
   readonly term: number | undefined;
   best: number;
-  /** Its gap to the others after each of its latest steps, the oldest first. */
+  /** The gap to the other nodes after each recent advance, oldest first. */
   readonly gaps: { readonly atNs: number; readonly gap: number }[];
 }
 
-/** The latest attempt to raise the `catchUp` of a node. */
+/** A node's latest attempt to catch up, as shown by its `catchUp` counter. */
 interface Transfer {
   readonly term: number | undefined;
   last: number;
-  /** When it first grew. */
+  /** When the counter first grew. */
   sinceNs: number | null;
   isCounted: boolean;
   /** How many attempts have lasted for `lagMs`. */
@@ -56,20 +59,20 @@ interface Transfer {
 }
 
 /**
- * Tells a store that is still getting on from one that is stuck. A node makes progress if it has
- * long lacked what another one has, and the gap shrinks, or if more of a snapshot arrives. So new
- * terms, retries that only lengthen all logs, and a crawl behind a faster leader are no progress.
- * Every wait for a healed store counts from the last progress.
+ * Distinguishes a store that is making progress from one that is stuck. A node makes progress if it
+ * has lagged behind another node for a while and the gap shrinks, or if more of a snapshot arrives.
+ * New terms, retries that only lengthen all logs, and falling further behind a faster leader do not
+ * count. Every wait for a healed store is measured from the last progress.
  */
 export class CatchUps implements Progress {
   readonly #options: CatchUpOptions;
   readonly #chases = new Map<string, Chase>();
   readonly #transfers = new Map<NodeId, Transfer>();
-  /** What each node has last reported. One that misses a look has not lost its entries. */
+  /** The last status of each node. A node that misses an observation still has its entries. */
   readonly #statuses = new Map<NodeId, NodeStatus>();
   /** When an index of each node last grew more slowly than that of the others. */
   readonly #crawlsNs = new Map<NodeId, number>();
-  /** Null while the run does not wait for its store. Then progress is only recorded. */
+  /** When the run began to wait for the store. While this is null, progress is only recorded. */
   #sinceNs: number | null = null;
   #lastNs = -Infinity;
   #recordedNs = -Infinity;
@@ -79,7 +82,7 @@ export class CatchUps implements Progress {
     this.#options = options;
   }
 
-  /** The store is left alone from now on. */
+  /** Starts the wait for the store, which is left alone from now on. */
   begin(): void {
     this.#sinceNs = this.#options.clock.nowNs();
     this.#isPastLimit = false;
@@ -92,7 +95,7 @@ export class CatchUps implements Progress {
       known.clear();
   }
 
-  /** More faults follow. */
+  /** Ends the wait, because more faults follow. */
   end(): void {
     this.#sinceNs = null;
   }
@@ -101,7 +104,7 @@ export class CatchUps implements Progress {
     return Math.max(startNs, this.#lastNs);
   }
 
-  /** Whether a node was still catching up when that could earn no more time. */
+  /** Whether a node was still catching up when the wait could not be extended any further. */
   get isPastLimit(): boolean {
     return this.#isPastLimit;
   }
@@ -159,7 +162,7 @@ export class CatchUps implements Progress {
 
   /** Whether the `catchUp` of a node shows progress. */
   #transfer({ node, term, role, catchUp = 0 }: NodeStatus): boolean {
-    // It has not answered this time.
+    // The node did not answer this time.
     if (role === 'unknown' && catchUp === 0) return false;
     const transfer = this.#transfers.get(node);
     if (transfer === undefined || transfer.term !== term || catchUp < transfer.last) {

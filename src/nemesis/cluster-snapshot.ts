@@ -42,13 +42,13 @@ export class ClusterSnapshot {
 
   /**
    * The leader with the highest term. An older leader may still believe that it leads. With shards,
-   * it is the one that has led longest, so that faults hit one shard after the other.
+   * this is the leader that has led longest, so that faults hit one shard after the other.
    */
   get leader(): NodeStatus | null {
     return this.leaders.at(this.hasShards ? -1 : 0) ?? null;
   }
 
-  /** Whether this node is the leader, or one of them. */
+  /** Whether this node is the leader or, with shards, one of the leaders. */
   leads(node: NodeId): boolean {
     return this.hasShards ? this.status(node)?.role === 'leader' : this.leader?.node === node;
   }
@@ -64,7 +64,7 @@ export class ClusterSnapshot {
     return leaders.sort((a, b) => (b.term ?? 0) - (a.term ?? 0));
   }
 
-  /** The voting followers, in ascending order from the leader's number on, then from 1. */
+  /** The voting followers in ascending order, starting after the leader and wrapping around. */
   get followers(): readonly NodeId[] {
     const leader = this.leader;
     if (leader === null) return [];

@@ -13,7 +13,7 @@ export type ElectionRun = Omit<
   'changes' | 'endNs' | 'oldLeader' | 'round' | 'measureService'
 >;
 
-/** Who is to lead, and what clients do before and after that. */
+/** The node that should become leader, and what clients do before and after its election. */
 export interface Election {
   readonly node: NodeId;
   /** Writes through this leader. False if that did not succeed in time. */
@@ -22,22 +22,25 @@ export interface Election {
   whileLeading(): Promise<void>;
 }
 
-/** An even number of nodes leaves a rival, and a new leader may be elected too early. */
+/**
+ * One attempt may fail: an even number of nodes leaves a rival, and a new leader may be elected too
+ * early.
+ */
 const ATTEMPTS = 2;
 const PATIENCE = { minMs: 10_000, elections: 10 };
 const POLL_MS = 100;
 
 /**
- * Makes a Raft elect a certain node, without its help. First, a minority is cut off and misses some
- * writes. Then only that minority can reach the node, which alone has these writes. Both cuts are
- * recorded as partitions. They are gentler than crashes, which not every store survives in a
- * majority.
+ * Forces a Raft cluster to elect a given node, without the store's help. First, a minority is cut
+ * off and misses some writes. Then the node is partitioned together with that minority, so that it
+ * is the only node on its side with those writes. Both cuts are recorded as partitions. Partitions
+ * are gentler than crashes, because not every store survives the crash of a majority.
  *
  * @throws HarnessError if the cluster failed
  */
 export async function forceElection(election: Election, run: ElectionRun): Promise<void> {
   const changes = new Changes(run.cluster);
-  // These cuts last until they are healed, so none of them asks how the clients fare.
+  // These cuts last until they are healed, so they never need to measure the clients' writes.
   const measureService = () => NO_SERVICE;
   const context = { ...run, changes, measureService, endNs: Infinity, oldLeader: null, round: 1 };
   for (let attempt = 1; attempt <= ATTEMPTS && !run.stop.stopped; attempt++) {
@@ -73,7 +76,7 @@ async function tryElection(
   }
 }
 
-/** One partition after the other, without a moment in which all links are open. */
+/** Applies one partition after another, with no moment in between when all links are open. */
 class Cuts {
   readonly #context: FaultContext;
   #last: { readonly force: FaultInForce; readonly measured: Promise<void> } | null = null;
@@ -101,7 +104,7 @@ class Cuts {
   }
 }
 
-/** Null if no such node leads in time. */
+/** Returns the leader once it satisfies `isWanted`, or null if that does not happen in time. */
 async function waitForLeader(
   context: FaultContext,
   isWanted: (leader: NodeId) => boolean,

@@ -30,13 +30,13 @@ export interface FaultContext extends ObservationContext, Pick<ClientControl, 'm
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs: number;
   /**
-   * Called before a fault is injected, which may take long. Its first note follows when it is in
-   * force.
+   * Called before a fault is injected. Injection may be slow, and the fault's first note follows
+   * only when the fault is in force.
    */
   readonly onApply?: ((id: string, what: string) => void) | undefined;
   readonly note: (note: NemesisNote) => void;
   readonly record: (fault: FaultRecord) => void;
-  /** Missing if the store may stand still. */
+  /** Missing if the store is allowed to stand still. */
   readonly standstills?: StandstillGate | undefined;
 }
 
@@ -44,11 +44,11 @@ export interface FaultContext extends ObservationContext, Pick<ClientControl, 'm
 export interface StandstillGate {
   /** Resolves when the prolonged standstill is over. Null if there is none. */
   readonly current: Promise<void> | null;
-  /** By how much the standstills that are over were prolonged in all. */
+  /** The total time by which finished standstills were prolonged. */
   readonly prolongedNs: number;
   /** Called before a fault heals. Prolongs a standstill if there is one, and returns `current`. */
   prolong(): Promise<void> | null;
-  /** Waits until `dueNs`, plus all that `prolongedNs` has gained since it was `earlierNs`. */
+  /** Waits until `dueNs`, plus however much `prolongedNs` has grown beyond `earlierNs`. */
   postpone(dueNs: number, earlierNs: number): Promise<void>;
 }
 
@@ -62,11 +62,11 @@ export class FaultInForce {
   readonly #before: ClusterSnapshot;
   readonly #context: FaultContext;
   readonly #during: ClusterSnapshot[] = [];
-  /** Whether some of its links were healed before the others. */
+  /** Whether some of the fault's links were healed before the others. */
   #isPartial = false;
   /**
-   * Injection takes time, and an order even seconds. So does healing: a node restarts, and links
-   * may heal one after the other.
+   * Injection takes time, even seconds for a request to the store. Healing takes time too, because
+   * a node restarts or links heal one after another.
    */
   readonly #times: Record<keyof FaultTimes, number | null>;
   #healing: Promise<void> | null = null;
@@ -105,7 +105,7 @@ export class FaultInForce {
     return elected ?? nodes.find((node) => node === hit) ?? null;
   }
 
-  /** As in its record. */
+  /** As in `FaultRecord`. */
   get what(): string {
     return this.#plan.what;
   }
@@ -115,7 +115,7 @@ export class FaultInForce {
     return this.#record;
   }
 
-  /** Says so if its time ran out before the writes of its `until`. Otherwise null. */
+  /** A message if the fault's time ran out before the writes that `until` asks for, or null. */
   get shortfall(): string | null {
     return this.#shortfall;
   }
@@ -128,7 +128,8 @@ export class FaultInForce {
   /**
    * Observes the nodes until the fault is healed, then measures its effect.
    *
-   * @param isOverdue whether the scenario has moved on, so that it ends as soon as its effect shows
+   * @param isOverdue whether the scenario has moved on, so that the fault ends as soon as its
+   * effect shows
    */
   async watch(isOverdue: () => boolean = () => false): Promise<void> {
     const { cluster, stop } = this.#context;
@@ -173,7 +174,7 @@ export class FaultInForce {
     return this.#healing;
   }
 
-  /** Says after each look at the nodes whether the fault may end before its time. */
+  /** Returns a check, called after each observation, of whether the fault may end early. */
   #makeEndCheck(isOverdue: () => boolean): (now: ClusterSnapshot) => boolean {
     const { cluster, measureService } = this.#context;
     const { until } = this.#fault;
@@ -213,8 +214,8 @@ export class FaultInForce {
   }
 
   /**
-   * An election takes two round trips. A delay that leaves no time for them cuts a node off, so it
-   * may give up and exit.
+   * An election takes two round trips. A delay that leaves no time for them effectively isolates a
+   * node, so the node may give up and exit.
    */
   #noteDelay(change: 'begin' | 'end'): void {
     const { cluster, electionTimeoutMs } = this.#context;
@@ -227,7 +228,10 @@ export class FaultInForce {
     this.#context.record({ ...unmeasuredRecord(this.#fault, this.#plan), ...this.#times });
   }
 
-  /** Records it first, because a run that is killed while it heals must not claim the fault. */
+  /**
+   * Records the time before healing starts, so that a run that is killed during healing does not
+   * claim that the fault was still in force.
+   */
   #beginHealing(): void {
     if (this.#times.healingNs !== null) return;
     this.#times.healingNs = this.#nowNs();
@@ -253,7 +257,7 @@ export class FaultInForce {
   async #heal(isUrgent: boolean): Promise<void> {
     const standstill = this.#context.standstills?.prolong();
     if (standstill) await this.#orHeal(() => standstill);
-    // Nobody has looked at the nodes meanwhile, and they may have elected a leader.
+    // Observe again after a standstill, because the nodes may have elected a leader meanwhile.
     await this.#observeLast(isUrgent && !standstill);
     this.#beginHealing();
     await this.#plan.heal();
@@ -263,7 +267,10 @@ export class FaultInForce {
     this.#context.note(toNote('end', this.#fault, this.#plan));
   }
 
-  /** Once some links are healed, the nodes show nothing certain about the fault. */
+  /**
+   * Takes a final observation, unless some links are already healed: the nodes would then show
+   * nothing certain about the fault.
+   */
   async #observeLast(isUrgent: boolean): Promise<void> {
     if (this.#isPartial || (isUrgent && this.#hasSeenEnough())) return;
     await this.#orHeal(async () => {
@@ -271,7 +278,10 @@ export class FaultInForce {
     });
   }
 
-  /** Looks get rare as a fault lasts, so the election that it needs may be newer than the last one. */
+  /**
+   * Observations become rarer as a fault lasts, so a required election may have happened since the
+   * last observation.
+   */
   #hasSeenEnough(): boolean {
     const lastedNs = this.#nowNs() - (this.#times.inForceNs ?? 0);
     const lacksElection =
@@ -380,7 +390,7 @@ function measuredRecord(
   };
 }
 
-/** Whether a fault that has lasted so long counts only if another node has become the leader. */
+/** Whether a fault of this duration counts only if another node has become the leader. */
 function needsElection(
   plan: Plan,
   before: ClusterSnapshot,
@@ -390,16 +400,19 @@ function needsElection(
   const longestElectionNs = 2 * electionTimeoutMs * NS_PER_MS;
   return (
     plan.unseatsLeader &&
-    // Nobody knows which nodes could take over a shard.
+    // With shards, we do not know which nodes could take over.
     !before.hasShards &&
-    // Nor who votes during a replacement.
+    // During a replacement, we do not know which nodes vote.
     !changes.maintenance.hasReplacedSince(before.atNs) &&
     canElect(before, listReplicas({ roles }, cluster.nodes), plan.nodes) &&
     lastedNs >= 3 * longestElectionNs
   );
 }
 
-/** A follower is not meant: it has the data that its leader was given. */
+/**
+ * Whether clients never sent the node a request. Followers are excluded, because they get their
+ * data from the leader.
+ */
 function wasNeverAsked(node: NodeId, { before, during }: FaultSnapshots): boolean {
   const offered = (during.at(-1) ?? before).observation(node)?.offeredByClients ?? {};
   return (

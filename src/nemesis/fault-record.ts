@@ -9,32 +9,32 @@ export type { ByKind, Fault, FaultKind } from './faults/list.ts';
 export interface FaultRecord {
   readonly id: string;
   readonly kind: FaultKind;
-  /** `skipped` means that no node matched its target, or that the run ended first. */
+  /** `skipped` means that no node matched the fault's target, or that the run ended first. */
   readonly state: 'done' | 'skipped';
   /** What was actually done, as a phrase: `isolated n3 (leader)`. */
   readonly what: string;
-  /** The nodes that its target resolved to. */
+  /** The nodes that the fault's target resolved to. */
   readonly nodes: readonly NodeId[];
-  /** The nodes that it cut off from a majority of the voters. Missing if there are none. */
+  /** The nodes that the fault cut off from a majority of the voters. Missing if there are none. */
   readonly withoutMajority?: readonly NodeId[];
   /**
    * For each client host, the nodes from which it could get no answer. Missing if there are none.
    */
   readonly cutClients?: Readonly<Partial<Record<ClientHost, readonly NodeId[]>>>;
   /**
-   * Set if it damaged the files of its node. `isDataLost` is false if intact records follow the
-   * damage.
+   * Set if the fault damaged the files of its node. `isDataLost` is false if intact records follow
+   * the damage.
    */
   readonly damage?: { readonly isDataLost: boolean };
   /** Where and when an ambush has killed nodes at crash points. Missing if it has not. */
   readonly strikes?: readonly Strike[];
   /** The crash point at which a disk has stalled. @internal */
   readonly point?: string;
-  /** How many times as fast the clocks of its nodes ran. Missing for other faults. @internal */
+  /** The clock speed of the fault's nodes, as a factor. Missing for other faults. @internal */
   readonly clockRate?: number;
-  /** The nodes that it moved to another release, and when. Missing if there are none. */
+  /** The nodes that the fault moved to another release, and when. Missing if there are none. */
   readonly releases?: readonly ReleaseChange[];
-  /** Set if a replacement ran out of time, so that its node may be no member. */
+  /** Set if a replacement ran out of time, so that its node may not be a member. */
   readonly isUnfinished?: true;
   /** Set if messages passed a link that should have stopped them. @internal */
   readonly hasLeaked?: true;
@@ -45,23 +45,25 @@ export interface FaultRecord {
    * the longest election timeout.
    */
   readonly leaderChangeRequired: boolean;
-  /**
-   * Set if no other node took over, although that was required and a majority kept answering.
-   */
+  /** Set if a leader change was required and a majority kept answering, but no node took over. */
   readonly missedTakeover?: true;
-  /** Set if the store also took no write meanwhile: for how long. Such a fault does not count. */
+  /** How long the store accepted no writes, if it also stood still. Such a fault does not count. */
   readonly standstillNs?: number;
-  /** When it was requested, in ns since the start of the run. Null if it was skipped. */
+  /** When the fault was requested, in ns since the start of the run. Null if it was skipped. */
   readonly startNs: number | null;
-  /** From when it was certainly in force. Null if it never was. */
+  /** From when the fault was certainly in force. Null if it never was. */
   readonly inForceNs: number | null;
   /**
-   * When its healing was requested, so until when it was certainly in force. Null if it never was.
+   * When healing was requested. The fault was certainly in force until then. Null if healing was
+   * never requested.
    */
   readonly healingNs: number | null;
-  /** When it was fully healed. Null if it was skipped or has not ended. */
+  /** When the fault was fully healed. Null if it was skipped or has not ended. */
   readonly endNs: number | null;
-  /** Null if it was not measured, for example because the run was killed or the nodes were down. */
+  /**
+   * Null if the effect was not measured, for example because the run was killed or the nodes were
+   * down.
+   */
   readonly hadEffect: boolean | null;
   /** What `hadEffect` is based on, as a phrase: `n2 went down and started again`. */
   readonly evidence: string;

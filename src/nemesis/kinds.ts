@@ -10,10 +10,10 @@ import {
 } from './faults/list.ts';
 import { listPlannedFaults, type Scenario } from './scenario/scenario.ts';
 
-/** Our kinds of fault, in the order of `--help`. A client may add others. */
+/** The built-in kinds of fault, in the order of `--help`. A client may add others. */
 export const faultKinds: readonly FaultKind[] = selectKinds(() => true);
 
-/** Each kind once: ours in the order of `--help`, and then those of a client. */
+/** Removes duplicates and sorts: built-in kinds in the order of `--help`, then the client's. */
 export function sortKinds(kinds: readonly FaultKind[]): readonly FaultKind[] {
   return [...new Set([...faultKinds.filter((kind) => kinds.includes(kind)), ...kinds])];
 }
@@ -48,7 +48,7 @@ export function listFaultKinds(scenario: Scenario): readonly FaultKind[] {
   return sortKinds(listPlannedFaults(scenario).map(({ fault }) => getKind(fault)));
 }
 
-/** Two of these kinds that no run may have together, and why. Undefined if there are none. */
+/** Finds two kinds that cannot be in the same run, with the reason. Undefined if there are none. */
 export function findConflict(
   kinds: readonly FaultKind[],
 ): { readonly pair: readonly [FaultKind, FaultKind]; readonly reason: string } | undefined {

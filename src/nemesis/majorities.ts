@@ -13,7 +13,8 @@ import { sleepUntil } from './wait.ts';
 export interface MajorityRecord {
   readonly nodes: readonly NodeId[];
   /**
-   * Null if that proves nothing: clients hardly tried, or the nodes were not a working majority.
+   * Null if the test proves nothing, because clients sent too few writes or the nodes were not a
+   * working majority.
    */
   readonly hasServed: boolean | null;
   readonly lastedNs: number;
@@ -21,9 +22,12 @@ export interface MajorityRecord {
 
 export type MajorityContext = RoundContext & { readonly catchUps?: CatchUps | undefined };
 
-/** A follower may be far behind, and some leaders go back by one entry a heartbeat. */
+/**
+ * Generous, because a follower may be far behind, and some leaders back up by only one entry per
+ * heartbeat.
+ */
 const PATIENCE = { minMs: 60_000, elections: 30 };
-/** The next majority has nodes that have missed so many writes. */
+/** The writes that each majority should answer, so that the next one has nodes that missed them. */
 const ENOUGH_WRITES = 10;
 const CUT_OFF_WRITES_MS = 2500;
 const MIN_FAILED_WRITES = 20;
@@ -31,8 +35,8 @@ const MIN_FAILED_WRITES = 20;
 const VISIT = { firstMs: 300, moreMs: 50 };
 
 /**
- * Heals all faults, and leaves only one bare majority after the other. With all nodes up, a store
- * serves even if one of them can never vote or catch up again.
+ * Heals all faults, then tests one bare majority after another. This is needed because, with all
+ * nodes up, a store serves even if one node can never vote or catch up again.
  */
 export async function tryMajorities(
   { by, without, leaders = false }: Majorities,
@@ -59,10 +63,10 @@ export async function tryMajorities(
       const previous: FaultInForce | null = last;
       last = await FaultInForce.begin(fault, endless);
       if (last !== null) context.onBackground(last.watch());
-      // Only now, so that the nodes that return cannot catch up from those that leave.
+      // Heal only now, so that the returning nodes cannot catch up from the nodes that leave.
       await previous?.heal();
       if (leader !== undefined && by === 'partition' && i < without.length - 1) {
-        // Its log will be older than that of the others, but longer.
+        // Write to the isolated leader, so that its log ends up older but longer than the others'.
         context.steerClients({ nodes: listNodesWithClients(context, [leader]), writers: 100 });
         await sleepUntil(
           cluster.clock,
@@ -85,7 +89,10 @@ export async function tryMajorities(
   }
 }
 
-/** Swaps a node with the first one of a minority, in all minorities. */
+/**
+ * Moves `node` into minority `i`, unless it is already there, by swapping it with that minority's
+ * first node. The swap applies to all minorities.
+ */
 function moveInto(
   minorities: Majorities['without'],
   i: number,
@@ -97,7 +104,7 @@ function moveInto(
   );
 }
 
-/** How long a majority may take no write, at normal speed. */
+/** How long a majority may go without accepting a write, at normal speed. */
 export function findPatienceNs({
   cluster: { speed = 1 },
   electionTimeoutMs,
@@ -105,7 +112,7 @@ export function findPatienceNs({
   return Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs * speed) * NS_PER_MS;
 }
 
-/** Sends writes to these nodes until enough are answered, or their time is over. */
+/** Sends writes to these nodes until enough are answered, or time runs out. */
 export async function watchMajority(
   nodes: readonly NodeId[],
   enoughWrites: number,
@@ -116,7 +123,7 @@ export async function watchMajority(
   const startNs = clock.nowNs();
   const { speed = 1, fastClock } = cluster;
   const patienceNs = findPatienceNs(context);
-  // A majority that does not serve on a fast clock gets its whole time again at normal speed.
+  // A majority that does not serve on a fast clock gets the full timeout again at normal speed.
   const normalNs = startNs + (fastClock?.hasEnded === false ? patienceNs / speed : 0);
   const hasTime = () => clock.nowNs() < (catchUps?.countFrom(normalNs) ?? normalNs) + patienceNs;
   catchUps?.begin();

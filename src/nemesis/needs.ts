@@ -47,7 +47,7 @@ export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
   return allowed.filter((kind) => !isOnlyOnRequest(kind) && !erasesStore(kind, system));
 }
 
-/** Whether a kind may kill a container that has the only copy of the data in its memory. */
+/** Whether this kind of fault may kill a container whose memory holds the only copy of the data. */
 function erasesStore(kind: FaultKind, system: SystemTraits): boolean {
   const nodes = Array.from({ length: system.nodeCount ?? 0 }, (_, i) => i + 1);
   return (
@@ -62,7 +62,8 @@ function isOnlyOnRequest(kind: FaultKind): boolean {
 }
 
 /**
- * Why the seed does not draw kinds of fault that the system's runtime has, as a phrase for each.
+ * For each kind of fault that the runtime supports but the seed does not draw, the reason as a
+ * phrase.
  */
 export function explainUndrawn(system: SystemTraits): Readonly<Record<string, string>> {
   const { faultList, uncertainAbilities = new Set(), nodeCount = Infinity } = system;
@@ -90,7 +91,7 @@ export function explainUndrawn(system: SystemTraits): Readonly<Record<string, st
 }
 
 /**
- * Refuses names of kinds that mean nothing, or two things.
+ * Rejects names of fault kinds that are unknown or ambiguous.
  *
  * @param reserved the other keys of a scenario's step
  * @throws UsageError that names the kind and the fix
@@ -113,7 +114,7 @@ export function checkKindNames(system: SystemTraits, reserved: readonly string[]
   }
 }
 
-/** The system without some abilities. Its `obstacles` say why it now lacks kinds of fault. */
+/** A copy of the system without some abilities. Its `obstacles` explain each lost fault kind. */
 export function withoutAbilities<S extends SystemTraits>(
   system: S,
   reasons: ReadonlyMap<Ability, string>,
@@ -127,7 +128,7 @@ export function withoutAbilities<S extends SystemTraits>(
   return { ...system, abilities, obstacles: { ...system.obstacles, ...obstacles } };
 }
 
-/** Whether a fault makes use of an ability, if its system has it. */
+/** Whether a fault uses an ability when the system has that ability. */
 export function usesAbility(fault: FaultBody, ability: Ability): boolean {
   const { abilities, variantsOf } = getFaultType(fault);
   return (

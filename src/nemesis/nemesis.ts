@@ -45,7 +45,7 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, ClientControl
   readonly hasOnlyDriver?: boolean | undefined;
   /** Decides which bytes `damage` hits. */
   readonly seed: number;
-  /** The digits of numbers that clients have written, and that nobody overwrites. */
+  /** The digits of numbers that clients have written, and that are never overwritten. */
   readonly keptValues: readonly string[];
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs: number;
@@ -54,13 +54,13 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, ClientControl
   readonly note: (note: NemesisNote) => void;
   /**
    * Called each time more is known about a fault: when it starts or is skipped, when it ends, and
-   * when its effect has been measured. The last record of a fault counts.
+   * when its effect has been measured. A fault's last record supersedes the earlier ones.
    */
   readonly record: (fault: FaultRecord) => void;
   /** Gives a bare majority more time while its nodes catch up. */
   readonly catchUps?: CatchUps;
   readonly onMajority?: (majority: MajorityRecord) => void;
-  /** Set unless a healthy majority may take no write. */
+  /** Set if a healthy majority is expected to accept writes. */
   readonly standstillRun?: StandstillRun | undefined;
   /** Called after each round of the scenario. */
   readonly onRound?: (round: RoundRecord) => void;
@@ -69,7 +69,7 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, ClientControl
    * and returns.
    */
   readonly stop: StopSignal;
-  /** Set when no final reads will follow. Until then, an open replacement goes on. */
+  /** Set when no final reads will follow. Until then, an unfinished replacement continues. */
   readonly abort: StopSignal;
 }
 
@@ -132,9 +132,10 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   const { catchUps, standstillRun, onMajority = () => {} } = options;
   const context = standstillRun ? withStandstills({ ...plain, catchUps }, standstillRun) : plain;
   await sleepUntil(cluster.clock, startNs, stop);
-  // If the scenario moves nodes itself, the rollout waits for what it leaves over.
+  // If the scenario upgrades nodes itself, the rollout makes only the remaining moves, at the end.
   const hasMoves = listFaultKinds(scenario).includes('upgrade-node');
-  // The nodes must move while the rounds of classics go on, and those end long before their limit.
+  // Nodes must be upgraded while the classics are still playing, and their rounds usually end long
+  // before the time limit.
   const { classic, orders } = options.chains?.plan ?? {};
   const isLimit = Number.isFinite(classic?.rounds) || orders?.tour !== undefined;
   const movedNs = isLimit ? startNs + (endNs - startNs) / LENGTH_FACTOR : endNs;
@@ -155,7 +156,7 @@ async function play(options: NemesisOptions, context: RoundContext): Promise<voi
   const source = findChainSource(options, context);
   const onTourRound = (round: RoundRecord) => {
     options.onRound?.({ ...round, isOfTour: true });
-    // The next chain must not overwrite what this one has lost.
+    // The next chain must not overwrite keys whose writes this chain may have lost.
     betweenChains.retireKeys();
   };
   const onRound = isOneClassic(scenario) ? options.onRound : onTourRound;
@@ -183,8 +184,8 @@ function findChainSource(
 }
 
 /**
- * A changed timeout can hide a bug from fixed times. Odd rounds keep them, because they have shown
- * it.
+ * Scales the times of even rounds, because fixed times can miss a bug once the store's timeout has
+ * changed. Odd rounds keep the original times, which have reproduced the bug before.
  */
 function varyTiming(scenario: Scenario, round: number, seed: number): Scenario {
   if (!scenario.variesTiming || round % 2 === 1) return scenario;

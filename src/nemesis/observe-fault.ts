@@ -34,7 +34,7 @@ const SETTLE_MS = 150;
  */
 const LOOK_SHARE = 0.2;
 const LOOK_MS = 50;
-/** How long a node may take to restart, and how long if the run was asked to stop. */
+/** How long a node may take to restart: normally, and after the run was asked to stop. */
 const RESTART_TIMEOUT_MS = 10_000;
 const STOPPED_RESTART_TIMEOUT_MS = 1000;
 const POLL_MS = 50;

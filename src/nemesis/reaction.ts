@@ -11,10 +11,10 @@ export interface ReactionContext extends WithRoles, Pick<ClientControl, 'measure
 }
 
 /**
- * Whether a store has done all that a fault makes it do. If the fault has hit its leader, it has
- * elected another one, and has taken writes for a moment, which the old one has missed. Otherwise,
- * each node has had the time to miss its leader. A store that does not say who leads may be in the
- * middle of a failover at any time, so it is never known to have reacted.
+ * Decides whether a store has finished reacting to a fault. If the fault hit the leader, the store
+ * must have elected a new leader and briefly accepted writes that the old leader missed. Otherwise,
+ * every node must have had time to notice a missing leader. A store that does not report its leader
+ * could be in a failover at any time, so it is never known to have reacted.
  */
 export class Reaction {
   readonly #context: ReactionContext;
@@ -36,7 +36,7 @@ export class Reaction {
     const { cluster, measureService } = this.#context;
     const before = this.#before;
     const replicas = listReplicas(this.#context, cluster.nodes);
-    // Nobody is left who could take over.
+    // No node is left to take over.
     if (replicas.length === 1 || replicas.every((node) => now.status(node) === null)) {
       return this.#hasPassed(this.#startNs, 1);
     }

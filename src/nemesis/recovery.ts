@@ -6,37 +6,39 @@ import type { ClientControl, WriteService } from './scenario/clients.ts';
 import type { StopSignal } from './wait.ts';
 
 /**
- * A store that has recovered takes writes for so many election timeouts, so that the next fault has
- * something to lose.
+ * A recovered store is left to accept writes for this many election timeouts, so that the next
+ * fault has something to lose.
  */
 export const SERVICE_ELECTIONS = 0.5;
 
 /**
- * The one rule for the end of a recovery: a write that began after the faults has succeeded, and
- * writes have not stopped again.
+ * The only definition of "recovered": a write that began after the faults has succeeded, and writes
+ * have not stopped again.
  */
 export function hasRecovered({ written, hasStoppedWriting }: WriteService): boolean {
   return written > 0 && !hasStoppedWriting;
 }
 
 /**
- * How long a store took to recover. A later record with the same `sinceNs` continues it.
+ * How long a store took to recover. A later record with the same `sinceNs` continues this
+ * measurement.
  * @internal
  */
 export interface RecoveryRecord {
   /**
-   * From when it was left alone, with all faults healed and all nodes started. On the run's clock.
+   * When the store was first left alone, with all faults healed and all nodes started. On the run's
+   * clock.
    */
   readonly sinceNs: number;
-  /** Until its first successful write. Null if it had not recovered when the wait ended. */
+  /** The time until the first successful write. Null if the wait ended before recovery. */
   readonly tookNs: number | null;
-  /** How long a whole wait is. */
+  /** The length of a full wait. */
   readonly patienceMs: number;
-  /** Set if the store answered no write for a whole wait, so that it got no further faults. */
+  /** Set if the store answered no write during a full wait, and therefore got no further faults. */
   readonly hasGivenUp?: true;
 }
 
-/** What measuring recoveries needs from its run. */
+/** What `Recovery` needs from the run. */
 interface RecoveryOptions
   extends Pick<ClientControl, 'measureService'>,
     Pick<RecoveryRecord, 'patienceMs'> {
@@ -55,7 +57,7 @@ interface RecoveryOptions
 export class Recovery {
   readonly #options: RecoveryOptions;
   #sinceNs = 0;
-  /** Their count at `#sinceNs`, as long as the store has not recovered. */
+  /** The number of disturbances at `#sinceNs`. Null once the store has recovered. */
   #disturbances: number | null = null;
 
   constructor(options: RecoveryOptions) {
@@ -63,8 +65,8 @@ export class Recovery {
   }
 
   /**
-   * Starts the measurement. An unfinished one goes on instead, if the store has been left alone
-   * since.
+   * Starts a measurement, or continues an unfinished one if the store has not been disturbed since
+   * it began.
    */
   begin(): void {
     const { clock, catchUps, countDisturbances } = this.#options;
@@ -74,19 +76,21 @@ export class Recovery {
     catchUps.begin();
   }
 
-  /** For how long the store has failed to recover; 0 if it has, or need not. */
+  /**
+   * How long the store has been failing to recover; 0 if it has recovered or no recovery is due.
+   */
   get overdueMs(): number {
     if (this.#disturbances === null || this.isOver) return 0;
     return (this.#options.clock.nowNs() - this.#sinceNs) / NS_PER_MS;
   }
 
-  /** The measurement that goes on, as far as it is known. */
+  /** The record of the measurement in progress. */
   get current(): RecoveryRecord {
     const { runStartNs, patienceMs } = this.#options;
     return { sinceNs: this.#sinceNs - runStartNs, tookNs: null, patienceMs };
   }
 
-  /** How long a whole wait is. */
+  /** The length of a full wait. */
   get patienceMs(): number {
     return this.#options.patienceMs;
   }
@@ -95,7 +99,7 @@ export class Recovery {
     return hasRecovered(this.#service);
   }
 
-  /** Records how far the store has come. */
+  /** Records the measurement, whether or not the store has recovered. */
   end(hasGivenUp = false): void {
     const { runStartNs, patienceMs, record } = this.#options;
     const sinceNs = this.#sinceNs - runStartNs;
@@ -114,14 +118,15 @@ export class Recovery {
     const { clock, catchUps, patienceMs } = this.#options;
     const findLeftMs = () => (stop.stopped ? 0 : (untilNs - clock.nowNs()) / NS_PER_MS);
     const isOver = () => findLeftMs() <= 0;
-    // An upgrade goes on between chains, and a store may need the node that it has stopped.
+    // Wait again after a disturbance: an upgrade continues between chains, and the store may need
+    // the node that the upgrade has stopped.
     do {
       this.begin();
       const limitMs = Math.min(patienceMs, findLeftMs());
       const polling = { time: clock, limitMs, progress: catchUps, isOver };
       await poll(() => this.isOver, { ...polling, goal: 'the store to recover' });
     } while (!this.isOver && !isOver() && this.#disturbances !== this.#options.countDisturbances());
-    // A store whose comparisons all fail is still at work.
+    // A store that answers writes is still working, even if every compare-and-set fails.
     const hasGivenUp = !isOver() && this.#service.answered === 0;
     if (this.isOver) catchUps.end();
     this.end(hasGivenUp);

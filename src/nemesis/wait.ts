@@ -18,7 +18,7 @@ export async function sleepUntil(clock: Clock, untilNs: number, stop: StopSignal
   }
 }
 
-/** The same clock, but a stop ends its sleep. */
+/** Wraps a clock so that its `sleep` returns early when `stop` is set. */
 export function stoppable(clock: Clock, stop: StopSignal): Clock {
   return {
     nowNs: () => clock.nowNs(),
