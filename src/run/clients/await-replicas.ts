@@ -4,13 +4,13 @@ import { beginWait } from '../../base/waits.ts';
 import type { KeyReads, ReadOptions } from './read-keys.ts';
 import { awaitDeadline, readKeys } from './read-keys.ts';
 
-/** A driver may choose any replica for a read, so one good answer says little. */
+/** A driver may choose any replica for a read, so one up-to-date answer proves little. */
 const READS_PER_NODE = 3;
 
 /**
- * Gives the replicas behind a driver time to catch up, and reads the stale keys again. It gives up
- * when no further key has settled in a whole wait. A key that is still stale is not read again, so
- * the check sees that answer last.
+ * Gives the replicas behind a driver time to catch up, and reads the stale keys again. Gives up
+ * when no further key has settled within `patienceMs`. A key that is still stale is not read again,
+ * so that the stale answer is the last one that the check sees.
  */
 export async function awaitReplicas(
   first: KeyReads['answers'],

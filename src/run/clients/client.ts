@@ -26,9 +26,9 @@ export interface ClientContext extends WithRoles {
   readonly recorder: RunRecorder;
   readonly concurrency: number;
   readonly operationTimeoutMs: number;
-  /** Takes its place while the clocks of the store run fast. */
+  /** Replaces `operationTimeoutMs` while the store's clocks run fast. */
   readonly fastTimeoutMs?: number | undefined;
-  /** Whether each client starts at another node. Otherwise two share one. */
+  /** Whether each client starts at a different node. Otherwise two clients share each node. */
   readonly spreadsClients?: boolean;
   readonly steering: Steering;
   readonly patience?: Patience | undefined;
@@ -58,16 +58,16 @@ export class Client {
   #pinnedTo: NodeId | null;
   /** The only node that the scenario allows at the moment. */
   #steeredTo: NodeId | null = null;
-  /** The node of the process that `lendTo` has begun. */
+  /** The node that this client uses while `lendTo` runs. */
   #lentTo: NodeId | null = null;
   #process: number;
-  /** The highest number that one of its processes has had. */
+  /** The highest process number that this client has used. */
   #lastProcess: number;
   #isBusy = false;
   /** As in `SessionOptions`, for the operation in progress. */
   #keepsWaiting: () => boolean = () => false;
   #session: Session;
-  /** The session below what the workload adds. */
+  /** The underlying session, without the workload's wrapper. */
   #store: ClusterSession | undefined;
   /** The sessions that may still have a connection. */
   readonly #connected: ClusterSession[] = [];
@@ -89,7 +89,7 @@ export class Client {
     context.patience?.enrol(this);
   }
 
-  /** As in `Waiter`. A scout has no usual work. */
+  /** As in `Waiter`. Null for a scout, because scouts do not run the normal workload. */
   get job(): string | null {
     const { steering } = this.#context;
     const node = steering.nodeFor(this.#index, this.#pinnedTo);
@@ -118,8 +118,8 @@ export class Client {
   }
 
   /**
-   * Does some work as a new process that uses only this node. The usual process then goes on with
-   * its own connection, on which its locks and its session may depend.
+   * Does some work as a new process that uses only this node. The usual process then continues on
+   * its own connection, because its locks and its session may depend on that connection.
    *
    * @param node null: the usual process does the work
    */
@@ -139,14 +139,15 @@ export class Client {
     }
   }
 
-  /** Closes the connections of all its processes. Call `pinTo` before the next operation. */
+  /** Closes all connections of this client's processes. Call `pinTo` before the next operation. */
   disconnect(): void {
     for (const store of this.#connected.splice(0)) store.disconnect?.();
   }
 
   /**
-   * Records the values that dequeues and drains have returned after their timeouts, each answer as
-   * an operation of its own. The client may have acknowledged them, so they never come out again.
+   * Records the values that dequeues and drains returned after their timeouts, each answer as a
+   * separate operation. The client may have acknowledged these values, in which case the queue
+   * never delivers them again.
    */
   recordLateAnswers(): void {
     const { recorder, generator } = this.#context;
@@ -158,19 +159,22 @@ export class Client {
     }
   }
 
-  /** Does an operation once, wherever the scenario had steered this client before. */
+  /** Does an operation once, after applying the scenario's current steering to this client. */
   doOnce(operation: Invocation): Promise<Completion> {
-    this.#obey();
+    this.#followSteering();
     return this.#do(operation);
   }
 
-  /** Does one operation after another until a time on the cluster's clock, which may move. */
+  /**
+   * Does one operation after another until `getEndNs()` on the cluster's clock. That deadline may
+   * move.
+   */
   async work(getEndNs: () => number, stop: StopSignal): Promise<void> {
     const { cluster, generator, steering, readBack } = this.#context;
     const hasTime = () => !stop.stopped && cluster.clock.nowNs() < getEndNs();
     const mayRead = (node: NodeId | null) => hasTime() && steering.mayRead(this.#index, node);
     while (await steering.waitForNext(this.#random, getEndNs(), stop)) {
-      if (this.#index >= steering.workers || this.#isBusy || !this.#obey()) continue;
+      if (this.#index >= steering.workers || this.#isBusy || !this.#followSteering()) continue;
       await (readBack?.employ(this, mayRead) ??
         this.#do(generator.next(this.#process, steering.workOf(this.#index)), hasTime));
     }
@@ -183,8 +187,8 @@ export class Client {
   /**
    * Does one operation at this node, as a scout.
    *
-   * @param read default: a write
-   * @returns its key, if it succeeded
+   * @param read the read to do. Default: one of the workload's writes
+   * @returns the operation's key, if the operation succeeded
    */
   async visit(node: NodeId, read?: Invocation): Promise<string | undefined> {
     this.#steerTo(node);
@@ -194,11 +198,11 @@ export class Client {
 
   /** Does one of the workload's writes. False if it did not succeed. */
   async write(): Promise<boolean> {
-    this.#obey();
+    this.#followSteering();
     return (await this.#do(this.#context.generator.next(this.#process, 'writes'))).type === 'ok';
   }
 
-  /** Writes numbers that nobody overwrites, if the workload can. */
+  /** Writes numbers that are never overwritten, if the workload supports that. */
   async keep(numbers: readonly number[], stop: StopSignal): Promise<void> {
     for (const number of numbers) {
       const write = stop.stopped ? null : this.#context.generator.keep?.(number);
@@ -212,7 +216,7 @@ export class Client {
     this.#beginProcess();
   }
 
-  /** A store that has returned to normal speed needs the normal time for an answer. */
+  /** Restores the normal operation timeout once the store's clocks are back at normal speed. */
   #followClock(): void {
     const { cluster, operationTimeoutMs } = this.#context;
     if (this.#timeoutMs >= operationTimeoutMs || !cluster.fastClock?.hasEnded) return;
@@ -221,7 +225,7 @@ export class Client {
   }
 
   /** Switches to the node that the scenario demands. False if the client must pause. */
-  #obey(): boolean {
+  #followSteering(): boolean {
     if (this.#lentTo !== null) return true;
     this.#followClock();
     const node = this.#context.steering.nodeFor(this.#index, this.#pinnedTo);
@@ -233,7 +237,7 @@ export class Client {
 
   /**
    * Repeats an operation until it succeeds or time runs out. Each attempt is a new operation in the
-   * history. Null if there was no time for any.
+   * history. Returns null if there was no time for any attempt.
    */
   async doUntilOk(
     operation: Invocation,
@@ -242,7 +246,7 @@ export class Client {
   ): Promise<Completion | null> {
     const { clock } = this.#context.cluster;
     // The scenario's orders may have ended since the last operation.
-    this.#obey();
+    this.#followSteering();
     let last: Completion | null = null;
     while (!stop.stopped && clock.nowNs() < untilNs) {
       last = await this.#do(operation);
@@ -259,13 +263,13 @@ export class Client {
     await sleepUntil(clock, clock.nowNs() + pauseMs * NS_PER_MS, stop);
   }
 
-  /** @param hasTime whether it may still wait for a late answer. Default: it never does */
+  /** @param hasTime whether there is still time to wait for a late answer. Default: never */
   async #do(operation: Invocation, hasTime = () => false): Promise<Completion> {
     const { recorder, generator, workload, readBack, patience } = this.#context;
     recorder.invoke(this.#process, operation);
     this.#isBusy = true;
     this.#keepsWaiting = () => {
-      // A read that has timed out hides nothing.
+      // A read changes nothing, so its late answer is not worth waiting for.
       if (!hasTime() || isRead(workload, operation) || !patience?.keepsWaiting(this)) return false;
       generator.retireKeyOf?.(operation);
       return true;
@@ -283,7 +287,10 @@ export class Client {
     return outcome;
   }
 
-  /** Sets a process aside for the answer, because one that has timed out must not go on. */
+  /**
+   * Reserves a process number for the late answer, because a process that has timed out must not do
+   * another operation.
+   */
   #awaitLateAnswer(operation: Invocation, late: Promise<Completion | null>): void {
     this.#renumber();
     const process = this.#process;

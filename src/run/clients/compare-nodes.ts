@@ -14,12 +14,12 @@ import { countFromMs, stretchMs } from './read-keys.ts';
 const FIRST_PAUSE_MS = 250;
 
 /**
- * Reads every key through every node, and those on which the nodes differ again and again. One
+ * Reads every key through every node, then keeps rereading the keys on which the nodes differ. One
  * difference proves nothing: a node may be catching up, or a write with an unknown outcome may have
- * taken effect between two reads. The nodes disagree if no further key settles for `patienceMs`,
+ * taken effect between two reads. The nodes disagree if, for `patienceMs`, no further key settles
  * and no node catches up.
  *
- * @param findWaitedMs how much of that time has passed already. Asked only if the nodes differ
+ * @param findWaitedMs how much of that time has already passed. Called only if the nodes differ
  */
 export async function compareNodes(
   options: EachNodeOptions & AloneOptions & { readonly workload: Workload },
@@ -66,8 +66,8 @@ function listDisputed(reads: readonly Invocation[], views: readonly NodeView[]) 
 }
 
 /**
- * Two views with different answers, or none. The last views are those of leaders, and are
- * preferred, because a follower may pass on the answer of another node.
+ * Returns two views with different answers, or an empty list. The leaders' views come last and are
+ * preferred, because a follower may forward another node's answer.
  */
 function findRivals(read: Invocation, views: readonly NodeView[]): readonly NodeView[] {
   const answered = views.filter(({ answers }) => answers.has(read));

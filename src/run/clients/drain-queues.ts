@@ -9,9 +9,11 @@ import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import type { Client } from './client.ts';
 
-/** How long missing values get to come out. Many brokers deliver a value again after 30 s. */
+/** How long to wait for missing values. Many brokers redeliver a value after 30 s. */
 const REDELIVERY_MS = 45_000;
-/** A drain may take values one by one. For so many, it gets one more timeout of an operation. */
+/**
+ * A drain may take values one by one, so it gets one extra operation timeout per this many values.
+ */
 const VALUES_PER_TIMEOUT = 20;
 /** The pause between two rounds of drains doubles. */
 const PAUSE_MS = { first: 250, longest: 8000 };
@@ -27,9 +29,11 @@ export interface DrainOptions {
   readonly drains: readonly Invocation[];
   readonly findBalance: (key: string) => QueueBalance;
   readonly operationTimeoutMs: number;
-  /** The least time for one drain, and for missing values to come out. */
+  /** The minimum timeout of one drain, and the minimum wait for missing values. */
   readonly waitMs: number;
-  /** As in `ReadOptions`. Once a queue has answered, its missing values still get their time. */
+  /**
+   * As in `ReadOptions`. Once a queue has answered, the wait for missing values is not shortened.
+   */
   readonly isHurried?: (() => boolean) | undefined;
   readonly stop: StopSignal;
 }
@@ -38,7 +42,7 @@ export interface DrainOptions {
 export interface DrainResult {
   /** Why the run cannot decide whether values are lost. Empty if it can. */
   readonly problems: readonly string[];
-  /** What the verdict rests on, if there are no problems. */
+  /** The evidence for the verdict, if there are no problems. */
   readonly detail: string;
 }
 
@@ -54,9 +58,10 @@ interface Queue {
 }
 
 /**
- * Drains every queue after the faults. While values are missing, it asks every node, again and
- * again, because a value may wait on one of them, or for its redelivery. Only a final drain proves
- * a loss. A queue gets one only if nothing else explains why its values are missing.
+ * Drains every queue after the faults. While values are missing, it drains through every node
+ * repeatedly, because a value may be held by one node or be waiting for redelivery. Only a final
+ * drain proves a loss, so a queue gets a final drain only if nothing else explains why its values
+ * are missing.
  */
 export async function drainQueues(options: DrainOptions): Promise<DrainResult> {
   return await new QueueDrainer(options).run();
@@ -153,7 +158,7 @@ class QueueDrainer {
     return outcome;
   }
 
-  /** Does the final drain, if values are missing. Returns why there was none that succeeded. */
+  /** Does the final drain if values are missing. Returns the reason if no final drain succeeded. */
   async #conclude(queue: Queue): Promise<string[]> {
     const { clients, stop } = this.#options;
     const [client] = clients;
@@ -169,7 +174,7 @@ class QueueDrainer {
       return [`${unknown}, which may have taken ${values}. ${fix}`];
     }
     if (missing > excused && silence !== undefined) return [`${silence}, and may hold ${values}`];
-    // If this drain fails, the history has none that is final.
+    // If this drain fails, the history contains no successful final drain.
     const { type, error } = await this.#drain(queue, final, client, drainedBy);
     return type === 'ok' ? [] : [`the final drain of ${final.key} failed (${error})`];
   }

@@ -31,29 +31,29 @@ export interface FinalOptions {
   readonly stop: StopSignal;
   /** The planned length of the run. */
   readonly durationMs: number;
-  /** How long a whole wait is. */
+  /** The length of a full, unshortened wait. */
   readonly waitMs: number;
   /** As in `ReadOptions`. */
   readonly isHurried?: ReadOptions['isHurried'];
   /** As in `AloneOptions`. */
   readonly steering: AloneOptions['steering'];
-  /** Told whether clients may use all nodes from now on. */
+  /** Called with whether clients may use all nodes from now on. */
   readonly onSteering: (reachesAll: boolean) => void;
-  /** Whether the store has given a wrong answer. It may take a check of the history. */
+  /** Whether the store has given a wrong answer. A call may have to check the history. */
   readonly hasFailed: () => boolean;
   /** As in `EachNodeOptions`. */
   readonly owesService?: EachNodeOptions['owesService'];
   /** As in `ReadOptions`. */
   readonly isBusy?: ReadOptions['isBusy'];
   readonly onRead: (counts: FinalReads) => void;
-  /** The node whose files were damaged. It may be silent or behind, but not wrong. */
+  /** The node whose files were damaged. It may be silent or lag, but must not answer wrongly. */
   readonly victim?: NodeId | undefined;
   readonly onVictim?: (victim: VictimRecord) => void;
   /** For the partitions that make the victim the leader. */
   readonly election: ElectionRun;
 }
 
-/** All faults have healed by then, so a node that works answers long before this. */
+/** All faults have healed before the final operations, so a working node answers much sooner. */
 const ANSWER_MS = 10_000;
 
 /** Operations to send to some nodes, and the clients that send them. */
@@ -86,14 +86,17 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   return own.diverged ? own : convergence;
 }
 
-/** Whether a victim that serves has shown its own copy: by its state, or by reads as the leader. */
+/**
+ * Whether a serving victim's own copy of the data was checked, through its reported state or by
+ * reads while it was the leader.
+ */
 async function checkOwnCopy(options: FinalOptions, victim: NodeId): Promise<boolean> {
   const { system, workload, generator } = options;
   const { guarantee, needs } = workload;
   if (guarantee !== undefined && needs === undefined) return false;
   if (system.evidence.includes('state')) return true;
   if (generator.finalOperations().length === 0) return false;
-  // A guarantee judges the last reads, and would miss the writes that come after them.
+  // A guarantee is checked on the last reads, so it would miss writes that come after them.
   const election = guarantee === undefined ? options.election : null;
   const reads = generator.finalOperations();
   return await readOwnCopy(victim, { ...options, election, reads, patienceMs: ANSWER_MS });
@@ -141,7 +144,7 @@ async function readHealthyNodes(
   if (guarantee !== undefined) {
     // Leave the nodes alone for a while, so that they can exchange their data.
     await awaitDeadline(guarantee.settleMs ?? 0, options);
-    // A workload that builds on a store reads it like any other, because replicas may refuse.
+    // A workload on top of a store uses the normal final reads, because replicas may refuse.
     if (needs === undefined) return await askUntilDone(options, nodes);
   }
   const { findBalance } = generator;
@@ -175,8 +178,8 @@ async function readAllData(options: DataOptions): Promise<Convergence> {
     ...options,
     // More clients might stall the store again.
     clients: delayedKeys > 0 ? roaming.slice(0, 1) : options.clients,
-    // The last answers of a store that may lag decide whether it has lost data, so its nodes keep
-    // their time.
+    // For a store that may lag, the last answers decide whether it has lost data, so the waits for
+    // its nodes are never shortened.
     isHurried: workload.guarantee ? undefined : options.isHurried,
   };
   const clients = rest.clients.filter((client) => !client.isPinned);
@@ -187,7 +190,7 @@ async function readAllData(options: DataOptions): Promise<Convergence> {
 /** Compares the states of the nodes, and their answers for every key. */
 async function compareAllNodes(options: DataOptions, unreadKeys: number): Promise<Convergence> {
   const { cluster, system, nodes, reads, patienceMs } = options;
-  // A store that has not answered has had its time.
+  // If some keys stayed unread, the store has already used up its wait.
   const wait = {
     ...options,
     sinceNs: cluster.clock.nowNs(),
@@ -195,7 +198,7 @@ async function compareAllNodes(options: DataOptions, unreadKeys: number): Promis
   };
   const states = system.evidence.includes('state') ? await awaitStates(nodes, wait) : null;
   if (states?.hasLaggards && unreadKeys === 0 && !system.hasOnlyDriver) {
-    // Only its answers show whether a node that stays behind is slow, or has lost data.
+    // Only a lagging node's answers show whether it is slow or has lost data.
     const waitedMs = Math.min(patienceMs, (cluster.clock.nowNs() - wait.sinceNs) / NS_PER_MS);
     const compared = await compareNodes(options, () => (options.hasFailed() ? waitedMs : 0));
     if (compared.diverged) return compared;
@@ -217,7 +220,7 @@ async function compareAllNodes(options: DataOptions, unreadKeys: number): Promis
   }
   const compared = await compareNodes(options);
   if (compared.diverged) return compared;
-  // Equal states stand in for the reads that a node did not answer, unless it owes them.
+  // Equal states make up for reads that a node did not answer, unless that node must serve reads.
   const { unrecovered } = compared;
   if (states !== null)
     return { ...states, detail: `${states.detail}; ${compared.detail}`, unrecovered };
@@ -241,14 +244,14 @@ async function emptyQueues(
   };
   if (!system.evidence.includes('state')) return drained;
   const compared = await awaitStates(nodes, { ...options, patienceMs: waitMs });
-  // With states, a missing convergence counts as an outage. The check reports missing values
-  // itself.
+  // If the nodes report states, a failure to converge counts as an outage. The check reports
+  // missing values itself.
   return compared.reached
     ? { ...compared, detail: `${compared.detail}; ${drained.detail}` }
     : compared;
 }
 
-/** Asks each node, and again as long as the generator has operations left. */
+/** Sends the final operations to each node, and repeats while the generator has more. */
 async function askUntilDone(options: FinalOptions, nodes: readonly NodeId[]): Promise<Convergence> {
   const { cluster, system, clients, generator, stop } = options;
   let operations = generator.finalOperations();

@@ -1,6 +1,6 @@
 /**
- * Tells a node that has not recovered from one that refuses on purpose. Replicas of some stores
- * never serve, so only the past shows what a node owes.
+ * Distinguishes a node that has not recovered from one that refuses on purpose. Replicas of some
+ * stores never serve, so only earlier answers show whether a node is expected to serve.
  */
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { NS_PER_S } from '../../base/time.ts';
@@ -8,7 +8,7 @@ import type { NodeId } from '../../contract/system.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
 import { ofType, type RunObservation } from '../records/records.ts';
 
-/** Fewer answers may have come during a short leadership that nobody saw. */
+/** With fewer answers, the node may have served during a short leadership that went unobserved. */
 const MIN_ANSWERS = 3;
 /** A change of leader is seen within this time, and a deposed leader soon learns of it. */
 const MARGIN_NS = NS_PER_S;
@@ -73,7 +73,10 @@ export function wasServedInRoleOf(
   });
 }
 
-/** Without a known leader, a store has only one role if all its nodes have served at one time. */
+/**
+ * If no leader is known, the nodes count as having the same role only if they all served during the
+ * same period.
+ */
 function servedSideBySide(answersNs: readonly (readonly number[])[], untilNs: number): boolean {
   const calm = answersNs.map((times) => times.filter((atNs) => atNs < untilNs));
   const lastBeginNs = Math.max(...calm.map((times) => times[0] ?? Infinity));

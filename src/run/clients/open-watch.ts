@@ -15,15 +15,15 @@ import { probeNode } from './probe.ts';
 import type { ReadOptions } from './read-keys.ts';
 
 const RETRY_MS = 500;
-/** A try that hangs must leave time for others. */
+/** An attempt that hangs must leave time for further attempts. */
 const MIN_TRIES = 3;
 
 /**
- * Tries to open a new watch at any of these nodes, for a whole wait.
+ * Tries to open a new watch at any of these nodes, for up to `patienceMs`.
  *
- * @param after the position at which it resumes, or null
- * @returns null if one became ready. Also if the nodes answer no read either, as some replicas
- *   never do
+ * @param after the position at which the watch resumes, or null
+ * @returns null if a watch became ready, or if the nodes answer no reads either, because some
+ *   replicas never serve
  */
 export async function openAnyWatch(
   context: ClientContext,

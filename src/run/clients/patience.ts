@@ -2,25 +2,25 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type { Clock } from '../../contract/system.ts';
 import type { NemesisNote } from '../../nemesis/fault-record.ts';
 
-/** A client, as far as its patience matters. */
+/** The part of a client that `Patience` needs. */
 export interface Waiter {
-  /** Equal for clients that the scenario gives the same work at the moment. Null if it has none. */
+  /** Equal for clients to which the scenario currently gives the same work. Null without work. */
   readonly job: string | null;
 }
 
-/** What patience needs from its run. */
+/** What `Patience` needs from its run. */
 interface PatienceOptions {
   readonly clock: Pick<Clock, 'nowNs'>;
   /** How long a failover and a store's own timeouts may take after a fault. */
   readonly aftermathMs: number;
-  /** How many clients may begin to wait now. */
+  /** How many clients may currently wait at the same time. */
   countPlaces(): number;
 }
 
 /**
- * Lets some clients wait past their timeout, until the faults of that moment have healed and a
- * failover has passed. A store's own timeouts and retries begin late, and only such a client hears
- * what they answer.
+ * Lets some clients wait past their timeout, until the current faults have healed and there has
+ * been time for a failover. A store's own timeouts and retries begin late, so only a client that
+ * keeps waiting sees their result.
  */
 export class Patience {
   readonly #options: PatienceOptions;
@@ -44,7 +44,7 @@ export class Patience {
     for (const key of this.#endsNs.keys()) if (!this.#isRecent(key)) this.#endsNs.delete(key);
   }
 
-  /** Asked when the operation of a client has timed out, and again and again while it waits. */
+  /** Called when a client's operation has timed out, and then repeatedly while the client waits. */
   keepsWaiting(client: Waiter): boolean {
     if (!this.#waiting.has(client)) {
       if (this.#waiting.size >= this.#options.countPlaces()) return false;
@@ -66,7 +66,7 @@ export class Patience {
     return clock.nowNs() < (this.#endsNs.get(id) ?? -Infinity) + aftermathMs * NS_PER_MS;
   }
 
-  /** Another client must keep up its part of the load. */
+  /** A client may wait only if another client with the same job keeps up the load. */
   #canSpare({ job }: Waiter): boolean {
     return (
       job === null ||

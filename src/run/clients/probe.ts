@@ -20,7 +20,7 @@ export async function probeNode(
   return type === 'ok' || error === 'mismatch';
 }
 
-/** The same, but resolves with how the operation ended. */
+/** Like `probeNode`, but resolves with the operation's outcome. */
 export async function askNode(
   { cluster, workload, operationTimeoutMs: timeoutMs }: ClientContext,
   node: NodeId,
@@ -45,9 +45,9 @@ export function findPlainRead({ generator }: ClientContext): Invocation | undefi
 }
 
 /**
- * Call it after the warm-up. Returns a check of whether an operation has succeeded through a node
- * since some time. Undefined unless all nodes have served so far, because some stores serve only at
- * their leader.
+ * Returns a function that checks whether an operation has succeeded through a node since a given
+ * time. Call this after the warm-up. Returns undefined unless all nodes have served so far, because
+ * some stores serve only at their leader.
  */
 export function makeServiceCheck(
   context: ClientContext,

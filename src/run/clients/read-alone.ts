@@ -16,18 +16,18 @@ export interface AloneOptions extends ReadOptions {
   readonly steering: Pick<Steering, 'isResting'>;
 }
 
-/** Reads that a run is about to give up. */
+/** Reads that a run is about to give up on. */
 export interface UnfinishedReads {
-  /** The nodes through which they may go. Null: whichever the client chooses. */
+  /** The nodes through which to read. Null: whichever node the client chooses. */
   readonly doors: readonly (NodeId | null)[];
-  /** Gets the missing answers. */
+  /** `readAlone` adds the missing answers to this map. */
   readonly answers: Map<Invocation, Json>;
 }
 
 /**
- * Stops all clients, and then lets one of them try the missing reads. A store that drowns in
- * retries recovers when they end, and its outage must not hide a lost write. This repeats as long
- * as it brings more answers.
+ * Stops all clients, and then lets one client try the missing reads. A store that is overloaded by
+ * retries recovers when they stop, and its outage must not hide a lost write. Repeats as long as
+ * each round brings more answers.
  */
 export async function readAlone(
   unfinished: readonly UnfinishedReads[],

@@ -9,7 +9,7 @@ import type { Clock, NodeId, Observation } from '../../contract/system.ts';
 import type { NemesisNote } from '../../nemesis/fault-record.ts';
 import type { RunConfig } from '../plan/config.ts';
 
-/** How many of the keys that were written last before a fault are read, and how many older ones. */
+/** How many keys to read back: those written just before a fault, and older ones. */
 const RECENT_KEYS = 20;
 const OLD_KEYS = 10;
 /** The pause after a failed read doubles each time, because some nodes always refuse. */
@@ -20,12 +20,12 @@ interface ReadBackOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly nodes: readonly NodeId[];
-  /** Those that a client can choose. The data of the others are read through any node. */
+  /** The nodes that a client can connect to. Other nodes' keys are read through any node. */
   readonly reachable: readonly NodeId[];
   /** The operations that change nothing. */
   readonly reads: readonly string[];
   readonly readOf: (key: string) => Invocation;
-  /** So many clients may be away from their usual work at a time. */
+  /** The maximum number of clients that leave their usual work to read back at the same time. */
   readonly maxReaders: number;
 }
 
@@ -46,8 +46,8 @@ interface Backlog {
 }
 
 /**
- * Undefined where such reads would show too little for their cost: a guarantee allows them to be
- * stale, and the rules of a simulated Raft already check what each node keeps through a fault.
+ * Returns undefined when reading back is not worth its cost: a guarantee allows stale reads, and
+ * for a simulated Raft store the invariants already check what each node keeps across a fault.
  */
 export function makeReadBack(
   config: RunConfig,
@@ -67,9 +67,9 @@ export function makeReadBack(
 }
 
 /**
- * When a node serves again after a fault, has clients read through it what was written around that
- * fault, and some old keys. By the final reads, a snapshot may have repaired what the node had
- * lost.
+ * When a node serves again after a fault, makes clients read through that node the keys written
+ * around the fault, and some older keys. The final reads may be too late, because by then a
+ * snapshot may have repaired what the node had lost.
  */
 export class ReadBack {
   readonly #options: ReadBackOptions;
@@ -85,7 +85,7 @@ export class ReadBack {
     this.#options = options;
   }
 
-  /** Whether all was read, except through nodes that are silent or have refused. */
+  /** Whether all keys were read back, except through nodes that are silent or have refused. */
   get isDone(): boolean {
     return [...this.#backlogs].every(
       ([node, { keys, retryMs }]) =>
@@ -96,7 +96,8 @@ export class ReadBack {
   noteAnswer({ f, key, value }: Invocation, { type, node = 0 }: Completion): void {
     if (type !== 'ok') return;
     const backlog = this.#backlogs.get(node);
-    // A node that serves only some keys must not get a reader after each of its answers.
+    // Reset the backoff only once, or a node that serves only some keys would get a reader after
+    // each of its answers.
     if (backlog?.hasServed === false) Object.assign(backlog, { ...DUE, hasServed: true });
     this.#silent.delete(node);
     if (f === TXN) {
@@ -112,7 +113,7 @@ export class ReadBack {
       this.#add(node, this.#faultStarts.get(id) ?? this.#written.length);
   }
 
-  /** A node also starts again in the middle of an ambush, or after an exit of its own. */
+  /** Detects restarts, which also happen during an ambush or after a node exits by itself. */
   noteNodes(observations: readonly Observation[]): void {
     for (const { node, status } of observations) {
       this.#silent[status === null ? 'add' : 'delete'](node);
@@ -134,9 +135,11 @@ export class ReadBack {
     if (this.#readers >= maxReaders) return null;
     for (const [node, backlog] of this.#backlogs) {
       if (backlog.isBeingRead || backlog.dueNs > clock.nowNs() || this.#silent.has(node)) continue;
-      const door = reachable.includes(node) ? node : null;
-      if (backlog.keys.size > 0 && mayRead(door))
-        return reader.lendTo(door, () => this.#read(backlog, reader, () => mayRead(door)));
+      const entryNode = reachable.includes(node) ? node : null;
+      if (backlog.keys.size > 0 && mayRead(entryNode))
+        return reader.lendTo(entryNode, () =>
+          this.#read(backlog, reader, () => mayRead(entryNode)),
+        );
     }
     return null;
   }
@@ -159,7 +162,7 @@ export class ReadBack {
     this.#readers -= 1;
   }
 
-  /** @param since when the trouble of the node began */
+  /** @param since the position in `#written` at which the node's fault or downtime began */
   #add(node: NodeId, since: number): void {
     const written = this.#written;
     const recent = new Set<string>();

@@ -14,7 +14,7 @@ import { type AloneOptions, readAlone } from './read-alone.ts';
 import { type KeyReads, type ReadOptions, readKeys } from './read-keys.ts';
 
 /**
- * A node that refuses reads for so many seconds does so on purpose, not because it has just
+ * A node that refuses reads for this many seconds does so on purpose, not because it has just
  * started.
  */
 const REFUSAL_S = 5;
@@ -27,7 +27,10 @@ export interface EachNodeOptions extends ReadOptions {
   readonly alone?: Pick<AloneOptions, 'steering'> | undefined;
   /** Default: all. */
   readonly nodes?: readonly NodeId[];
-  /** Whether a node that answers no read has not recovered. Default: it may never have served */
+  /**
+   * Whether a node that answers no read counts as unrecovered. Default: no, because the node may
+   * never have served.
+   */
   readonly owesService?: ((node: NodeId, how: 'refuses' | 'is silent') => boolean) | undefined;
 }
 
@@ -85,7 +88,7 @@ export async function readThroughEachNode(
   };
 }
 
-/** Gets more answers from the silent nodes. They have still missed their time. */
+/** Gets more answers from the silent nodes. They still count as having missed their deadline. */
 async function completeViews(
   views: readonly NodeView[],
   options: EachNodeOptions & AloneOptions,
@@ -108,8 +111,8 @@ async function completeViews(
 }
 
 /**
- * Finds out whether the transfers have left the store unable to serve. Nobody gives orders
- * meanwhile.
+ * Finds out whether the leadership transfers have left the store unable to serve. No further
+ * transfer is requested meanwhile.
  *
  * @returns the errors if no node answers in time; null if one does
  */
@@ -148,8 +151,8 @@ function describeSuccess(
 }
 
 /**
- * Whether a client's node refuses reads. Replicas of some stores do, so there is nothing to
- * compare. A message may get lost meanwhile, so most seconds decide.
+ * Whether a client's node refuses reads. Replicas of some stores do, and then there is nothing to
+ * compare. A message may get lost, so the node must refuse in a majority of the one-second tries.
  */
 async function isRefused(
   client: Client,
@@ -197,7 +200,7 @@ export async function readThrough(node: NodeId, options: EachNodeOptions): Promi
   if (isLate)
     return withProblem(`time ran out after ${answers.size} of ${keys} were read through ${name}`);
   const known = (await cluster.inspect?.())?.[node - 1];
-  // Only a client of the user's has timeouts to raise, and errors to mark.
+  // The advice applies only to a user's own client, whose timeouts and errors the user controls.
   const advice = system.canSetTimeouts ? advise({ ...known, name, error }, 'read') : '';
   const problem = `${name} did not answer reads of ${reads.length - answers.size} of ${keys} (${error})`;
   const advised = advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`;

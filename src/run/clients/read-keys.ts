@@ -15,15 +15,18 @@ export interface ReadOptions {
   readonly clients: readonly Client[];
   /** One for each key. */
   readonly reads: readonly Invocation[];
-  /** For how long clients go on without any answer. */
+  /** How long clients keep trying without any answer. */
   readonly patienceMs: number;
-  /** Of the run. While answers come, reading may take that much longer, since writing did. */
+  /**
+   * The run's duration. While answers arrive, reading may take this much longer, because writing
+   * the keys took that long.
+   */
   readonly durationMs: number;
-  /** Both times count from the last progress of a node that catches up. */
+  /** `patienceMs` and `durationMs` count from the last progress of a node that is catching up. */
   readonly progress?: Progress | undefined;
   /**
-   * Whether the run has certainly failed. Then clients go on without an answer only for about one
-   * timeout. Default: never
+   * Whether the run has certainly failed. If so, clients give up after about one timeout without an
+   * answer. Default: never
    */
   readonly isHurried?: (() => boolean) | undefined;
   /** Whether the machine is busy, so that a store needs longer. Default: never */
@@ -31,20 +34,20 @@ export interface ReadOptions {
   readonly stop: StopSignal;
 }
 
-/** What came of reading many keys. */
+/** The result of reading many keys. */
 export interface KeyReads {
   readonly answers: ReadonlyMap<Invocation, Json>;
-  /** Whether time ran out while answers still came. Then the store has not failed. */
+  /** Whether time ran out while answers were still arriving, which is no failure of the store. */
   readonly isLate: boolean;
-  /** The last one. */
+  /** The last error. */
   readonly error: string | undefined;
 }
 
 /**
- * Reads each key until that succeeds, with all clients at once. A key that fails waits behind the
- * others, so that it does not take their time.
+ * Reads each key until the read succeeds, with all clients at once. A key whose read fails goes to
+ * the back of the queue, so that it does not use up the time of the other keys.
  *
- * @param node null: whichever each client chooses
+ * @param node null: whichever node each client chooses
  */
 export async function readKeys(node: NodeId | null, options: ReadOptions): Promise<KeyReads> {
   const { cluster, clients, reads, patienceMs, durationMs, stop } = options;
@@ -75,12 +78,12 @@ export async function readKeys(node: NodeId | null, options: ReadOptions): Promi
         continue;
       }
       error = outcome.error;
-      // Only after a failure, so that the history shows the whole wait.
+      // Give up only after a failed read, so that the history covers the whole wait.
       hasGivenUp ||= !isAnswering();
       if (hasGivenUp) return;
       await client.pause(stop);
       queue.push(read);
-      // A key that was answered before shows whether the whole store has stopped, or only some keys.
+      // Rereading an answered key shows whether the whole store has stopped, or only some keys.
       const [known] = nowMs() - answeredMs > patienceMs / TIMEOUTS_PER_WAIT ? answers.keys() : [];
       const again = known && (await client.doOnce(known));
       if (known && again?.type === 'ok') answers.set(known, again.value);
@@ -95,12 +98,12 @@ export function countFromMs(startMs: number, { progress }: Pick<ReadOptions, 'pr
   return Math.max(startMs, (progress?.countFrom(0) ?? 0) / NS_PER_MS);
 }
 
-/** The time that a store has for something. It is longer on a busy machine. */
+/** Returns the time limit for the store: `usualMs`, or longer on a busy machine. */
 export function stretchMs(usualMs: number, { isBusy }: Pick<ReadOptions, 'isBusy'>): number {
   return isBusy?.() ? BUSY_WAITS * usualMs : usualMs;
 }
 
-/** Leaves the store alone for that time. */
+/** Leaves the store alone for `usualMs`, or longer on a busy machine. */
 export async function awaitDeadline(
   usualMs: number,
   options: Pick<ReadOptions, 'cluster' | 'stop' | 'isBusy'>,

@@ -83,8 +83,8 @@ export class RunRecorder {
   }
 
   /**
-   * Watches have a file of their own beside the history, which so stays one that other checkers
-   * read.
+   * Watches go into a separate file beside the history, so that other checkers can still read the
+   * history.
    */
   noteWatch(watch: number, item: WatchRequest | WatchItem | WatchEnd): void {
     const record = { watch, time: this.#nowNs(), ...item };

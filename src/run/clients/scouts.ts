@@ -8,9 +8,9 @@ import type { Client, ClientContext } from './client.ts';
 /** How often the scouts look for a new leader: while the store answers, and when it has stopped. */
 const POLL_MS = { calm: 50, alert: 4 };
 const SILENCE_MS = 100;
-/** Observing real nodes takes time, and must leave them most of it. */
+/** Polling real nodes takes time, so the pause is this many times as long as the poll took. */
 const PAUSE_FACTOR = 10;
-/** When a scout sets out, in ms after a change of the leader. */
+/** When a scout probes the old leader, in ms after a leader change. */
 const PROBE_DELAYS_MS = [0, 50, 200, 500, 1000, 1500];
 
 /**
@@ -22,7 +22,7 @@ export class Scouts {
   readonly #context: ClientContext;
   readonly #probesInProgress = new Map<Client, Promise<unknown>>();
 
-  /** @param clients all of them. The scenario says which are scouts */
+  /** @param clients all clients. The scenario decides which of them are scouts */
   constructor(clients: readonly Client[], context: ClientContext) {
     this.#clients = clients;
     this.#context = context;
@@ -61,7 +61,7 @@ export class Scouts {
     await Promise.all(this.#probesInProgress.values());
   }
 
-  /** A new leader may not know yet that the last write of the old one is committed. */
+  /** A new leader may not know yet that the old leader's last write is committed. */
   #readLastWrite(leader: NodeId): void {
     const { recorder, workload } = this.#context;
     const write = recorder.events.findLast(

@@ -3,7 +3,7 @@ import type { Clock, NodeId } from '../../contract/system.ts';
 import type { ClientOrders } from '../../nemesis/nemesis.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 
-/** The load that clients make until a scenario changes it. */
+/** The load that clients generate until a scenario changes it. */
 export interface SteeringOptions {
   readonly clock: Clock;
   readonly concurrency: number;

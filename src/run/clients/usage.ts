@@ -7,9 +7,9 @@ import type { RunConfig } from '../plan/config.ts';
 import type { RunRecorder } from './recorder.ts';
 
 /**
- * Adds deletes, watches and large values to a workload, as far as a started store has them, and
- * records which. Weaker consistencies get only the last: they need unique values, and give events
- * no order.
+ * Adds deletes, watches and large values to a workload if the started store supports them, and
+ * records which were added. Weaker consistency models get only large values, because they need
+ * unique values and do not order events.
  */
 export async function fitWorkload(
   workload: Workload,

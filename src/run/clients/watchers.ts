@@ -15,17 +15,17 @@ import type { ClientContext } from './client.ts';
 import { openAnyWatch } from './open-watch.ts';
 import { type ReadOptions, readKeys, stretchMs } from './read-keys.ts';
 
-/** The last value of each key. The workload counts from 1. */
+/** The last value written to each key. It is distinct because the workload counts from 1. */
 const MARKER = 0;
-/** Each watcher gets every event, so a large cluster has some nodes without one that stays. */
+/** Each watcher gets every event, so at most this many nodes have a permanent watcher. */
 const MAX_STAYING = 5;
 const REOPEN_MS = [100, 1000] as const;
-/** For how long a watcher that roams keeps a watch, and a slow one reads. */
+/** How long a roaming watcher keeps a watch open, and a slow watcher reads between pauses. */
 const LISTEN_MS = [200, 4000] as const;
 const SLOW_PAUSE_MS = [1000, 20_000] as const;
 const LOOK_MS = 100;
 
-/** How a watcher behaves. All but one that roams go on after their own last position. */
+/** How a watcher behaves. All but the roaming watcher resume after their own last position. */
 type Habit = 'stays' | 'reads slowly' | 'roams';
 
 /** What is known of a watch while it is open. */
@@ -40,8 +40,8 @@ interface OpenWatch {
 }
 
 /**
- * The clients that watch all keys of a run: one at each node, one that reads slowly, and one that
- * roams.
+ * The clients that watch all keys of a run: one at each of up to `MAX_STAYING` nodes, one that
+ * reads slowly, and one that roams.
  */
 export class Watchers {
   readonly #context: ClientContext;
@@ -53,7 +53,7 @@ export class Watchers {
   /** Whether each node that has a watcher served a watch before the first fault. */
   #isServedEverywhere = false;
   readonly #homes: readonly NodeId[];
-  /** From the markers on, nobody pauses or leaves. */
+  /** Once the markers are being written, no watcher pauses or leaves its watch. */
   #isEnding = false;
   #count = 0;
 
@@ -87,8 +87,8 @@ export class Watchers {
   }
 
   /**
-   * Checks that the healed store opens and resumes watches: at each node if the healthy one did, or
-   * else at any.
+   * Checks that the healed store opens and resumes watches: at each watched node if all of them
+   * served a watch before the faults, otherwise at any node.
    */
   async findRefusal(options: ReadOptions, victim: NodeId | undefined): Promise<FailedWatch | null> {
     const omitVictim = (nodes: readonly NodeId[]) => nodes.filter((node) => node !== victim);
@@ -152,7 +152,7 @@ export class Watchers {
     return null;
   }
 
-  /** @param home default: another node for each watch */
+  /** @param home the node to watch. Default: a random node for each watch */
   async #keepWatching(
     index: number,
     habit: Habit,
@@ -213,13 +213,15 @@ export class Watchers {
     }
   }
 
-  /** Watches would slow down the nodes that fill the log. A node that is away keeps its watch. */
+  /**
+   * Watches would slow down the nodes that fill the log. A node that clients avoid keeps its watch.
+   */
   #isInWayOfFill(node: NodeId): boolean {
     const { steering } = this.#context;
     return steering.habits.fill === true && steering.nodeFor(0, node) !== null;
   }
 
-  /** Mostly a recent one, because a store must send all that has happened since. */
+  /** Draws mostly recent positions, because the store must send every event since the position. */
   #drawPosition(random: Random): Json {
     const { length } = this.#positions;
     const bits = 33 - Math.clz32(length);
