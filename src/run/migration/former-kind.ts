@@ -13,8 +13,9 @@ import type { KeyProblems } from '../findings/answers/misses.ts';
 import type { FoundSymptom, Symptom } from '../findings/symptom.ts';
 
 /**
- * Finds the kind under which older versions have stored a stale read or a missed write, if that
- * differs. They went by whether a client had ever seen the write, and took two misses for a loss.
+ * Finds the kind under which older versions stored a stale read or a missed write, if it differs
+ * from the current kind. Those versions classified by whether a client had ever seen the write, and
+ * treated two misses as a lost write.
  *
  * @param kind what the problems are called today
  */

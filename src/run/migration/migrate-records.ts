@@ -13,7 +13,7 @@ import type { RunObservation } from '../records/records.ts';
 import type { ClueLine, RunFile } from '../records/results.ts';
 import { migrateFault, splitEnd } from './migrate-verdict.ts';
 
-/** Older runs name their store only in the words of `target`, and the oldest in their command. */
+/** Older runs name their store only in the arguments in `target`, the oldest in their command. */
 export function migrateRunFile(stored: RunFile): RunFile {
   if (stored.store !== undefined) return stored;
   const { target, command = '' } = stored;
@@ -22,7 +22,7 @@ export function migrateRunFile(stored: RunFile): RunFile {
   return isNamed ? { ...stored, store } : stored;
 }
 
-/** Completes a line of `observations.jsonl`. That of a node's end had only its message. */
+/** Completes a line of `observations.jsonl`. Older records of a node's exit had only a message. */
 export function migrateObservation(stored: RunObservation): RunObservation {
   // Such a run had chains, but recorded only counts of them.
   if (String(stored.type) === 'pairs') return { type: 'learned', tried: joinTried() };
@@ -59,8 +59,8 @@ export function migrateMessageIds(
 }
 
 /**
- * Older runs have no `states.json`. Their words have the state after each operation of a
- * counterexample's order.
+ * Older runs have no `states.json`. Their `wordsFile` holds the state after each operation of a
+ * counterexample's partial linearization.
  */
 export function recallStates(
   wordsFile: string,

@@ -1,6 +1,7 @@
 /**
- * Completes the verdict that an older version has stored, when it is read. The oldest stored only
- * sentences. Their wording is frozen, so this file, and no other, takes sentences apart.
+ * Completes the verdict that an older version has stored, when it is read. The oldest versions
+ * stored only sentences. That wording can no longer change, so this file, and no other, parses
+ * sentences.
  */
 
 import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
@@ -91,7 +92,10 @@ function recallProof(failure: Failure): Failure {
   return failure.name === 'outdated state' ? { ...failure, name: 'stale read' } : failure;
 }
 
-/** Older versions kept the facts of only the first finding. Those of some others are in lists. */
+/**
+ * Older versions stored details only for the first finding. The details of some later findings can
+ * be recovered from the verdict's lists.
+ */
 function recallFailures(
   { reasons, watches, logged, lives = [] }: VerdictFile,
   findings: readonly FindingLabel[],
@@ -127,7 +131,7 @@ function readOutage(reason = ''): 'writes' | 'reads' {
   return /no (write|operation) succeeded/.test(reason) ? 'writes' : 'reads';
 }
 
-/** Anything with the `sentence` of a run or a night, and with that sentence without its verdict. */
+/** Adds `summary` to a stored run or night that lacks it: the `sentence` without its verdict. */
 export function withSummary<T extends { readonly sentence: string }>(
   stored: T,
 ): T & { readonly summary: string } {
@@ -156,7 +160,7 @@ function readCoverage(
   );
 }
 
-/** The plain symptom of a run of which an older version has stored only one with details. */
+/** Derives the plain symptom of a run for which an older version stored only a detailed one. */
 export function simplifySymptom({ kind, detail }: Symptom, what: string): FoundSymptom {
   const frame = /^in [^, ]+/.exec(detail ?? '')?.[0];
   if (kind === 'outage') return { kind, what };
@@ -193,7 +197,7 @@ export function splitEnd(message: string): NodeEnd {
   return { what, output, hasExited: /\bexit/.test(first), ...(thrown !== undefined && { thrown }) };
 }
 
-/** The same from the sentence that a night has stored of a run. */
+/** Like `splitEnd`, but from the sentence that a night has stored for a run. */
 export function readStoredEnd(sentence: string): NodeEnd {
   return splitEnd(sentence.replace(/^violation: [^:]+: /, ''));
 }

@@ -1,9 +1,10 @@
-/** Completes the statuses of runs that have recorded only elsewhere who leads. */
+/** Adds `leads` to the statuses of older runs, which recorded leadership only in observations. */
 import type { RunObservation, StatusRecord } from '../records/records.ts';
 
 /**
- * Such a run does not say whether its terms are the store's own, or were counted by splitbrain.
- * With counted terms, no follower is ever behind, so only a run with such a follower gets `leads`.
+ * An older run does not say whether its terms are the store's own or were counted by splitbrain.
+ * With counted terms no follower is ever behind, so only a run with a lagging follower gets
+ * `leads`.
  *
  * @param statuses oldest first
  */
@@ -16,7 +17,8 @@ export function recallLeaders(
     const last = changes.findLast(({ node, atNs }) => node === status.node && atNs <= status.atNs);
     return { ...status, leads: last?.leads ?? false };
   });
-  // The polls of one look have different times, so only a node's previous poll is surely earlier.
+  // Nodes in one polling round have different times, so only a node's previous poll is surely
+  // earlier.
   const termsBefore = new Map<number, number>();
   let highest = 0;
   const hasLaggard = recalled.some(({ node, leads, term = 0 }) => {

@@ -13,7 +13,7 @@ export function mentionStoredViolation(run: Judged, stored: Judged | null): stri
   return `${run.sentence} The run was reported with another violation: ${stored?.reasons[0]}`;
 }
 
-/** What tells findings apart, however a version words them. */
+/** Returns an identifier for each finding that does not depend on a version's wording. */
 function identifyFindings(verdict: Judged): readonly string[] {
   const wrong = verdict.check?.counterexamples.map(({ violatingOperation }) => violatingOperation);
   return (verdict.findings ?? []).map(({ kind, key }) =>
