@@ -4,12 +4,14 @@ import { type NemesisOptions, runNemesis } from '../../nemesis/nemesis.ts';
 import { findEndMs } from '../../nemesis/scenario/scenario.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** A step may take this much longer than its own times. An open replacement goes on after that. */
+/**
+ * A step may overrun its planned end by this much. An unfinished replacement continues after that.
+ */
 const SPARE_MS = 30_000;
 
 /**
  * Plays the steps that come before the upgrade, one at a time and without any other fault. Their
- * time is added to the run, so that the other faults and the rollout keep all of theirs.
+ * time is added to the run, so that the other faults and the rollout lose no time.
  *
  * @returns the options for the rest of the fault phase
  */
@@ -21,7 +23,7 @@ export async function playBeforeUpgrade(
   const early = scenario.steps.filter(({ isBeforeUpgrade }) => isBeforeUpgrade);
   const record = (fault: FaultRecord) => {
     options.record(fault);
-    // Its node may be no member, so no other node may be stopped.
+    // The fault's node may not be a member now, so no other node may be stopped.
     if (fault.isUnfinished) run.windDown();
   };
   await run.schedule.allowOvertime(async () => {

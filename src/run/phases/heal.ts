@@ -2,14 +2,14 @@ import { NS_PER_MS } from '../../base/time.ts';
 import { FAST_CLOCK_NOTICE_MS } from '../../contract/fast-clock.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** Takes back all that faults have done. Ends when every node has started again. */
+/** Undoes all faults. Ends when every node has started again. */
 export async function heal(run: LiveRun): Promise<void> {
   const { cluster, schedule } = run;
   await cluster.heal();
   if (run.stop.stopped) return;
   run.machineWatch?.noteHealing();
   run.begin('healed');
-  // Whatever the run waits for after its planned end, it waits for at normal speed.
+  // Any waiting after the run's planned end happens at normal speed.
   const leftMs = (schedule.recoveryEndNs - cluster.clock.nowNs()) / NS_PER_MS;
   await cluster.fastClock?.endIn(Math.max(FAST_CLOCK_NOTICE_MS, leftMs));
   await waitForRestarts(run);

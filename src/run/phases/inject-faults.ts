@@ -40,7 +40,7 @@ export async function injectFaults(run: LiveRun): Promise<void> {
   if (options.scenario.steps.some(({ isBeforeUpgrade }) => isBeforeUpgrade))
     options = await playBeforeUpgrade(run, options);
   const play = () => runNemesis(options);
-  // These cannot be left half done.
+  // Bare majorities, upgrades and node replacements cannot be left half done.
   const mayTakeLonger =
     (options.scenario.majorities ?? config.upgrade) !== undefined ||
     config.faults.includes('replace-node');
@@ -105,7 +105,7 @@ function describeBetweenChains(run: LiveRun, paceMs: number): BetweenChains {
 
 /**
  * Hurries the run if its store takes more than a few elections to recover from a chain. The verdict
- * ignores what such a wait has missed.
+ * ignores anything that did not happen within such a shortened wait.
  */
 function shortenWaits(whole: BetweenChains, run: LiveRun): BetweenChains {
   const { clock } = run.cluster;
@@ -127,7 +127,7 @@ function shortenWaits(whole: BetweenChains, run: LiveRun): BetweenChains {
   };
 }
 
-/** How long a replay needs that ends with this chain. The limit of a tour may be far longer. */
+/** The duration of a replay that ends with this chain. A tour's time limit may be far longer. */
 function findReplayMs(last: Step, { durationMs }: RunConfig): number {
   const chainMs = guessLengthMs({ load: {}, steps: listInner(last) });
   const faultsMs = REPLAY_SLOWDOWN * (last.atMs ?? 0) + LENGTH_FACTOR * chainMs + REPLAY_SPARE_MS;

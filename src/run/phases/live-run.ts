@@ -21,7 +21,7 @@ import { Stop } from '../stop.ts';
 import { measureService } from '../verdict/service/service.ts';
 import type { PhaseSchedule } from './phase-schedule.ts';
 
-/** Whoever talks to the store during a run. */
+/** All clients that talk to the store during a run. */
 export interface ClientPool {
   readonly context: ClientContext;
   readonly clients: readonly Client[];
@@ -31,8 +31,8 @@ export interface ClientPool {
 const DISTURBANCES: readonly RunObservation['type'][] = ['fault', 'majority', 'life', 'restart'];
 
 /**
- * A node that is behind for this share of the time for a recovery is catching up. The rest is for
- * an election.
+ * A node that lags for this share of the recovery time counts as catching up. The rest of that time
+ * is for an election.
  */
 const LAG_SHARE = 0.4;
 
@@ -53,8 +53,8 @@ export class LiveRun {
   /** For the progress display, by their ids. */
   readonly faultsInForce: Map<string, string> = new Map();
   /**
-   * The work of each client and of the scouts. It outlasts the phase that begins it, and `recover`
-   * waits for it.
+   * The work of each client and of the scouts. The work outlasts the phase that starts it, and
+   * `recover` waits for it.
    */
   readonly work: Map<Client | 'scouts', Promise<void>> = new Map();
   /** Missing in the simulator. */
@@ -119,8 +119,9 @@ export class LiveRun {
   }
 
   /**
-   * Whether a node that answers no read has not recovered. A refusal may be on purpose, unless the
-   * node itself has served in its role. Silence is none, if any node has.
+   * Whether a node that answers no read counts as unrecovered. A refusal counts only if the node
+   * itself has served in its current role, because it may refuse on purpose. Silence counts if any
+   * node has served in that role.
    */
   owesService(node: NodeId, how: 'refuses' | 'is silent'): boolean {
     const { reads } = this.clientPool.context.workload;
@@ -129,7 +130,7 @@ export class LiveRun {
     return wasServedInRoleOf(node, servers, this.recorder, { reads, nodes });
   }
 
-  /** Notes in the history that a phase begins, and so that the one before it has ended. */
+  /** Notes in the history that a phase begins, which also ends the previous phase. */
   begin(phase: PhaseName): void {
     this.recorder.note('phase', phase);
     this.#phase = phase;
@@ -143,7 +144,10 @@ export class LiveRun {
     this.recorder.observe({ type: 'steering', atNs: this.nowNs, reachesAll });
   }
 
-  /** Ends the faults, and shortens the remaining waits. The verdict ignores what these miss. */
+  /**
+   * Ends the faults, and shortens the remaining waits. The verdict ignores anything that did not
+   * happen within a shortened wait.
+   */
   hurry(reason: { readonly isForKnownOutage?: true } = {}): void {
     if (!this.#isHurried)
       this.recorder.observe({ type: 'short waits', atNs: this.nowNs, ...reason });

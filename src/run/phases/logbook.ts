@@ -45,7 +45,9 @@ export class Logbook {
   readonly stop: Stop;
   /** Called at the first wrong answer, if that ends only the faults. */
   onWrongAnswer: () => void = () => {};
-  /** From `open` on. The simulator's clock waits for the machine, so it needs none. */
+  /**
+   * Set by `open`, except in the simulator, whose virtual clock does not depend on machine load.
+   */
   machineWatch: MachineWatch | undefined;
   readonly #orders: RunOrders;
   readonly #cluster: Cluster;
@@ -111,8 +113,8 @@ export class Logbook {
   }
 
   /**
-   * Whether the history so far has a wrong answer. In a run without a check of its own, each call
-   * makes one.
+   * Whether the history so far has a wrong answer. If the run has no streaming check, each call
+   * checks the whole history.
    */
   hasWrongAnswer(): boolean {
     if (this.#streamCheck !== null) return this.#hasWrongAnswer;
@@ -169,14 +171,15 @@ export class Logbook {
         this.fail(error);
       }
     });
-    // At once, because the run may be killed before its clients stop. It may also come after them.
+    // Record the failure at once, because the run may be killed before its clients stop. The
+    // failure may also come after they have stopped.
     cluster.failure.then((error) => this.#recordFinding(error)).catch((error) => this.fail(error));
     return startNs;
   }
 
   /**
-   * Takes the error that has ended the run: a finding about the store, a mistake of the user, or a
-   * failure of ours.
+   * Records the error that ended the run: a finding about the store, a mistake by the user, or a
+   * failure of the harness.
    */
   noteError(thrown: unknown): void {
     // A shortage kills the nodes, so any later error is only its effect.
@@ -186,12 +189,12 @@ export class Logbook {
     if (error instanceof UsageError) this.#mistake = error;
   }
 
-  /** Takes a failure of the harness or the machine, unless there was an earlier one. */
+  /** Records a failure of the harness or the machine, unless there was an earlier one. */
   fail(error: unknown): void {
     this.#failure ??= messageOf(error);
   }
 
-  /** @param run null if it did not start */
+  /** @param run null if the run did not start */
   close(atNs: number, run: { readonly isComplete: boolean } | null): RunRecording {
     this.recorder.observe({
       type: 'end',
@@ -214,7 +217,7 @@ export class Logbook {
 
   /**
    * Returns whether the store is to blame for the error. Only the first such error is recorded. On
-   * a fast clock, that one may be in doubt, so crashes after it count too.
+   * a fast clock, the first error may be in doubt, so later crashes are recorded too.
    */
   #recordFinding(error: unknown, isCrash = false): boolean {
     const finding = toFinding(error, this.nowNs);
@@ -231,7 +234,7 @@ export class Logbook {
   }
 }
 
-/** Whether an error is the exit of a node with one of the symptoms that a run is to put up with. */
+/** Whether an error is a node exit with one of the symptoms that the run must tolerate. */
 export function isKnownExit(error: unknown, { knownExits = [], config }: RunOrders): boolean {
   const finding = toFinding(error, 0);
   if (finding?.end === undefined) return false;

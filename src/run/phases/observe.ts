@@ -8,8 +8,8 @@ import type { LiveRun } from './live-run.ts';
 import { OutageWatch } from './outage-watch.ts';
 
 /**
- * A store that has not served for this time without a fault is asked for its state, which may show that it
- * catches up.
+ * A store that has not served for this long without a fault is asked for its state, which may show
+ * that it is catching up.
  */
 const STATE_AFTER_MS = 2000;
 
@@ -17,7 +17,8 @@ const STATE_AFTER_MS = 2000;
  * Does the phases of a run. Meanwhile, it records what nodes and watches show, and reports the
  * progress.
  *
- * @throws the failure of the cluster, or else the first error of these three
+ * @throws the failure of the cluster, or else the error of the phases, the polling or the watchers,
+ *   in that order
  */
 export async function whileObserving(
   run: LiveRun,

@@ -3,10 +3,10 @@ import type { Observation } from '../../contract/system.ts';
 import { findTotalOutages } from '../verdict/service/outages.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** Applying the rule takes a pass over the history. */
+/** The outage rule is checked only this often, because each check takes a pass over the history. */
 const CHECK_INTERVAL_MS = 1000;
 
-/** Applies the verdict's rule for outages while a run goes on, and hurries the run at the first. */
+/** Applies the verdict's outage rule during a run, and hurries the run at the first outage. */
 export class OutageWatch {
   readonly #run: LiveRun;
   #successes = 0;
@@ -19,12 +19,12 @@ export class OutageWatch {
     this.#run = run;
   }
 
-  /** For how long no operation has succeeded, as of the last look. */
+  /** How long no operation has succeeded, as of the last poll. */
   get silentMs(): number {
     return (this.#run.nowNs - this.#servedNs) / NS_PER_MS;
   }
 
-  /** Call it after each look at the nodes. */
+  /** Call it after each poll of the nodes. */
   note(seen: readonly Observation[]): void {
     const run = this.#run;
     const { recorder, recovery, nowNs } = run;
@@ -46,7 +46,10 @@ export class OutageWatch {
       run.hurry();
   }
 
-  /** The records learn only later of a fault that is being injected, and of a node that starts. */
+  /**
+   * Whether the silence may yet be excused: a fault that is being injected and a node that is
+   * starting appear in the records only later.
+   */
   #mayGetExcuse(seen: readonly Observation[]): boolean {
     const { faultsInForce, phase } = this.#run;
     const haveStarted =

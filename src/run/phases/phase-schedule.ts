@@ -2,7 +2,10 @@ import type { Clock } from '../../base/clock.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { findWarmUpMs, type PhasePlan, planPhases } from '../plan/phases.ts';
 
-/** The least time for recovery after a violation. It too goes on until it has enough operations. */
+/**
+ * The minimum recovery time after a violation. This recovery also continues until it has enough
+ * operations.
+ */
 const SHORT_RECOVERY_MS = 2000;
 
 /**

@@ -11,7 +11,7 @@ import { awaitNormalRate } from './settle-speed.ts';
 
 /**
  * Reads every key through every node, at normal speed. Ends when nodes and watches have caught up,
- * or have had their time.
+ * or their waits have timed out.
  */
 export async function readBack(
   run: LiveRun,
@@ -23,7 +23,7 @@ export async function readBack(
   await awaitNormalRate(cluster, stop);
   const victim = findDamage(ofType(recorder.observations, 'fault').map(({ fault }) => fault))?.node;
   const hasFailed = () => logbook.hasWrongAnswer();
-  // A store that has given a wrong answer and has not recovered in a whole wait gets no second one.
+  // A store that answered wrongly and did not recover within a full wait gets no second wait.
   if (!run.isHurried && !run.recovery.isOver && hasFailed()) run.hurry();
   const convergence = await doFinalOperations({
     waitMs: run.recovery.patienceMs,

@@ -12,18 +12,16 @@ import type { LiveRun } from './live-run.ts';
 /** How long it may take to make all nodes members again after the faults. */
 const RESTORE_MS = 20_000;
 
-/**
- * Healing may take this share of the time for recovery. If it takes more, the run is made longer.
- */
+/** Healing may take this share of the recovery time. If it takes more, the run is extended. */
 const HEALING_SHARE = 0.25;
-/** The time for recovery is enough for operations that time out within this. */
+/** The planned recovery time allows for operation timeouts up to this length. */
 const USUAL_TIMEOUT_MS = 2000;
 
 /**
- * Lets the clients work on the healed store. Ends after the planned time, if the store has
- * recovered by the rule `hasRecovered` in `src/nemesis/recovery.ts` and the verdict has enough
- * operations. Otherwise it gets a whole wait more, which counts from the last progress of a node
- * that catches up, unless an outage is certain.
+ * Lets the clients work on the healed store. Ends after the planned time if the store has
+ * recovered, as `hasRecovered` in `src/nemesis/recovery.ts` defines it, and the verdict has enough
+ * operations. Otherwise, unless an outage is certain, the store gets one more full wait, counted
+ * from the last progress of a node that is catching up.
  */
 export async function recover(run: LiveRun): Promise<void> {
   const { cluster, schedule, recovery, stop } = run;
@@ -41,8 +39,8 @@ export async function recover(run: LiveRun): Promise<void> {
 }
 
 /**
- * A node cannot vote before it has caught up, so each attempt that has seen progress earns another
- * one.
+ * Retries as long as some node made progress during the last attempt, because a node cannot vote
+ * before it has caught up.
  */
 async function restoreAllMembers({ cluster, config, catchUps, stop }: LiveRun): Promise<void> {
   for (;;) {
@@ -53,8 +51,9 @@ async function restoreAllMembers({ cluster, config, catchUps, stop }: LiveRun): 
 }
 
 /**
- * On a busy machine, starting containers again can take all the time in which clients should see
- * the store recover. So can the long timeout of an operation that began during a fault.
+ * Lets the clients work longer if healing was slow. On a busy machine, restarting containers can
+ * use up the time in which clients should see the store recover. So can the long timeout of an
+ * operation that began during a fault.
  */
 function makeUpForHealing(run: LiveRun): void {
   const { faultsEndNs, recoveryEndNs } = run.schedule;
@@ -69,7 +68,7 @@ function makeUpForHealing(run: LiveRun): void {
   for (const client of run.clientPool.clients) run.employ(client, goOn(client));
 }
 
-/** Only a whole wait shows whether a store is slow to take writes again, or never will. */
+/** Only a full wait shows whether a store is slow to accept writes again, or never will. */
 function mayEnd(run: LiveRun): boolean {
   if (run.isHurried) return true;
   return run.readPhases().at(-1)?.enoughNs !== undefined && run.recovery.isOver;

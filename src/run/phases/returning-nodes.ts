@@ -4,20 +4,20 @@ import { askNode, findPlainRead, makeServiceCheck } from '../clients/probe.ts';
 import { ofType } from '../records/records.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** A node that is only slow must not end the faults, so it gets several whole waits. */
+/** A node that is only slow must not end the faults, so it gets several full waits. */
 const WAITS = 3;
 const PAUSE_MS = 250;
 
 /**
- * Ends a chain only when each node that has served clients answers again. The next chain might
- * restart a node that hangs, and so hide it. This judges nothing: the final reads decide about a
- * node that stays silent.
+ * Ends a chain only when each node that has served clients answers again, because the next chain
+ * might restart a hung node and so hide the hang. This class reports no findings: the final reads
+ * judge a node that stays silent.
  */
 export class ReturningNodes {
   readonly #run: LiveRun;
   readonly #servers = new Set<NodeId>();
   #notedNs: number;
-  /** For a workload without a read that changes nothing. */
+  /** Used instead of a probe if the workload has no side-effect-free read. */
   readonly #isServing: ReturnType<typeof makeServiceCheck>;
 
   /** Create it after the warm-up. */
@@ -40,7 +40,11 @@ export class ReturningNodes {
     const haveAnswered = async () => {
       const { servers } = run.measureService(sinceNs);
       const ask = async (node: NodeId) => {
-        if (servers.includes(node) || this.#mayBeAway(node) || (await this.#answers(node, sinceNs)))
+        if (
+          servers.includes(node) ||
+          this.#mayBeUnavailable(node) ||
+          (await this.#answers(node, sinceNs))
+        )
           silent.delete(node);
       };
       await Promise.all([...silent].map(ask));
@@ -60,7 +64,10 @@ export class ReturningNodes {
     return areBack || isOver();
   }
 
-  /** Some stores serve only at their leader, so a refusal is an answer unless the node owes more. */
+  /**
+   * Some stores serve only at their leader, so a refusal counts as an answer, unless the node has
+   * served in its current role before.
+   */
   async #answers(node: NodeId, sinceNs: number): Promise<boolean> {
     const { context } = this.#run.clientPool;
     const read = findPlainRead(context);
@@ -70,10 +77,10 @@ export class ReturningNodes {
   }
 
   /**
-   * Whether a fault may still keep a node from answering. One that is down is left to the rules for
-   * exits.
+   * Whether a fault may still keep a node from answering. A node that is down is left to the rules
+   * for exits.
    */
-  #mayBeAway(node: NodeId): boolean {
+  #mayBeUnavailable(node: NodeId): boolean {
     const { faultsInForce, recorder } = this.#run;
     const life = ofType(recorder.observations, 'life').findLast((life) => life.node === node);
     const isHarmed = ofType(recorder.observations, 'fault').some(

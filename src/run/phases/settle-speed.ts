@@ -25,16 +25,16 @@ import type { LiveRun } from './live-run.ts';
 
 const PAUSE_MS = 200;
 
-/** Tries again what has failed, for at most this time and at least once. */
+/** Retries what has failed, at least once and for at most `limitMs`. */
 type Retry = (limitMs: number) => Promise<boolean | undefined>;
 
 /**
- * `unsettled`: it stays with the real date, but setting the date back may have caused that. See
- * `tryDateAlone`.
+ * `unsettled`: the stall persists with the real date, but setting the date back may have caused
+ * that. See `tryDateAlone`.
  */
 type TriedCure = Cure | 'unsettled' | undefined;
 
-/** What ends the stall of a run, if it has one. Undefined if that is not known. */
+/** Finds out what ends the run's stall, if there is one. Undefined if that is not known. */
 export async function findCure(run: LiveRun, parent: StopSignal): Promise<TriedCure> {
   const {
     cluster,
@@ -56,8 +56,8 @@ export async function findCure(run: LiveRun, parent: StopSignal): Promise<TriedC
   void cluster.failure.then(() => stop.set());
   const retry: Retry = async (limitMs) =>
     (await serves(context, limitMs, stop)) && (await converges(context, run.config.system, stop));
-  // The run has waited at the normal rate already. So if the store works now, its date was not in
-  // the way.
+  // The run has already waited at the normal clock rate. So if the store works now, the future date
+  // was not the cause.
   return (await retry(0)) ? 'none' : await tryNormalClocks(context, retry, stop);
 }
 
@@ -66,9 +66,9 @@ function findExit({ recorder: { observations } }: LiveRun) {
 }
 
 /**
- * Takes the effects of a fast clock away, one after the other: first its rate, and then its date. A
- * date that goes back can harm a correct store, so this comes after the history, and nothing after
- * it is a finding.
+ * Undoes the effects of a fast clock one at a time: first its rate, then its date. Setting the date
+ * back can harm a correct store, so this happens after the history has ended, and nothing after it
+ * counts as a finding.
  */
 async function tryNormalClocks(
   context: ClientContext,
@@ -84,17 +84,18 @@ async function tryNormalClocks(
   await fastClock.setDate(0);
   if (!(await retry(findPatienceMs(context))))
     return stop.stopped || (await fastClock.hasFastTimers()) ? undefined : 'unsettled';
-  // It may have recovered by chance, so the future date must make it fail again.
+  // The store may have recovered by chance, so the future date must make it fail again.
   await fastClock.setDate(fastClock.leadMs);
   return (await retry(0)) || stop.stopped ? undefined : 'date';
 }
 
 /**
- * Gives a fresh cluster the date that the run had reached, and no fault. If a node has failed to
- * restart, it restarts before and after that. Call it after the run's own cluster has stopped.
+ * Gives a fresh cluster the date that the run had reached, without any fault. If a node failed to
+ * restart in the run, that node is restarted before and after the date change. Call this after the
+ * run's own cluster has stopped.
  *
- * @returns `date` if that is enough to stall the store, `none` if it is not, and undefined if it
- *   could not be tried
+ * @returns `date` if the date alone stalls the store, `none` if it does not, and undefined if the
+ *   test could not be done
  */
 export async function tryDateAlone(run: LiveRun, parent: StopSignal): Promise<Cure | undefined> {
   const stop = new Stop(parent);
@@ -135,7 +136,7 @@ export async function tryDateAlone(run: LiveRun, parent: StopSignal): Promise<Cu
   }
 }
 
-/** Ends a fast clock, unless its end is planned already, and waits for that end. */
+/** Returns a fast clock to the normal rate, unless that is already scheduled, and waits for it. */
 export async function awaitNormalRate(
   { fastClock, clock }: ClientContext['cluster'],
   stop: StopSignal,

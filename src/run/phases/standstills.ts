@@ -10,9 +10,10 @@ import type { LiveRun } from './live-run.ts';
 const MARGIN_MS = 1000;
 
 /**
- * Undefined if the store may need more than a majority, or if locks or transactions may wait for a
- * node that is gone. A standstill can be an outage where random runs test bare majorities. Nothing that
- * only a random run has may count here, because a replay must decide the same.
+ * Returns undefined if the store may need more than a majority, or if locks or transactions may
+ * wait for a node that is gone. A standstill can count as an outage where random runs test bare
+ * majorities. This must not depend on anything that only a random run has, because a replay must
+ * reach the same decision.
  */
 export function describeForStandstills(run: LiveRun): StandstillRun | undefined {
   const { config, orders, recorder, schedule } = run;

@@ -27,7 +27,7 @@ import { PhaseSchedule } from './phase-schedule.ts';
 
 /** With real nodes, this percentage of the clients may wait past their timeout. */
 const PATIENT_PERCENT = 34;
-/** Stores often give up on a request of their own after 5 to 10 s. */
+/** Stores often time out their internal requests after 5 to 10 s. */
 const MIN_AFTERMATH_MS = 10_000;
 
 /**
@@ -58,7 +58,7 @@ export async function start(
   return run;
 }
 
-/** The run without the faults that need a missing ability. The records say which kinds, and why. */
+/** Removes the faults that need a missing ability, and records which kinds and why. */
 function leaveOut(
   orders: RunOrders,
   obstacles: ReadonlyMap<Ability, string>,

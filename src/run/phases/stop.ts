@@ -7,10 +7,10 @@ import type { Logbook, RunRecording } from './logbook.ts';
 import { findCure, tryDateAlone } from './settle-speed.ts';
 
 /**
- * Records what only the running cluster can tell, and then removes it. Ends when the records are
- * closed.
+ * Records the facts that need a running cluster, and then removes the cluster. Ends when the
+ * records are closed.
  *
- * @param run null if it did not start
+ * @param run null if the run did not start
  */
 export async function stop(
   orders: RunOrders,
@@ -71,7 +71,7 @@ async function recordFaultFacts(cluster: Cluster, recorder: RunRecorder): Promis
   if (nodes.length > 0) recorder.observe({ type: 'uncut files', nodes });
 }
 
-/** The nodes that something else has restarted, or keeps down. None if nobody can tell any more. */
+/** The nodes that something else has restarted or keeps down. Empty if the inspection fails. */
 async function listDisturbed(cluster: Cluster): Promise<readonly NodeFacts[]> {
   try {
     return (await cluster.inspect?.())?.filter(isDisturbed) ?? [];

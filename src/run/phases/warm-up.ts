@@ -7,8 +7,8 @@ import { findPatienceMs } from '../plan/whole-wait.ts';
 import type { LiveRun } from './live-run.ts';
 
 /**
- * What a run with `damage` writes first. They are long, so that they can be found in files, and a
- * flipped bit does not turn one into another.
+ * The numbers that a run with `damage` writes first. They have many digits so that they can be
+ * found in files, and a flipped bit does not turn one of them into another.
  */
 export const KEPT_NUMBERS: readonly number[] = Array.from(
   { length: 12 },
@@ -50,7 +50,8 @@ async function work(run: LiveRun, client: Client): Promise<void> {
   if (client === run.clientPool.clients[0] && run.config.faults.includes('damage')) {
     await client.keep(KEPT_NUMBERS, stop);
   }
-  // At a low rate, a pause may reach past the end before a longer warm-up moves it.
+  // At a low rate, a client may stop because its next pause ends after the deadline, before a
+  // longer warm-up moves that deadline.
   for (let endNs = 0; endNs < getEndNs(); ) {
     await client.work(getEndNs, stop);
     endNs = getEndNs();
