@@ -27,8 +27,8 @@ export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
   readonly settings: Settings;
   readonly faults: readonly FaultKind[];
   /**
-   * The options that were chosen at random. A run may be valid even if clients miss such a rate, or
-   * such a kind of fault has no effect.
+   * The options that were chosen at random. A run may be valid even if clients miss a randomly
+   * chosen rate, or a randomly chosen kind of fault has no effect.
    */
   readonly drawn?: readonly DrawnOption[];
   /**
@@ -53,18 +53,18 @@ export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
   readonly operationTimeoutMs: number;
   /** The shortest time after which followers replace a leader that is gone. */
   readonly electionTimeoutMs: number;
-  /** How long they really waited, if that was measured before the run. */
+  /** How long followers really waited, if that was measured before the run. */
   readonly failoverMs?: number;
   /**
-   * How many times as fast the clocks of all services ran. Default: 1. The election timeout is on
-   * those clocks, and all other times of a run are true.
+   * The speed-up factor of all services' clocks. Default: 1. The election timeout is on those
+   * clocks; all other times of a run are in real time.
    */
   readonly speed?: number;
   /**
    * On a fast clock: how long clients waited for an operation, in place of `operationTimeoutMs`.
    */
   readonly fastOperationTimeoutMs?: number;
-  /** Why the run kept the normal speed, although it was planned with a speed. */
+  /** Why the run stayed at normal speed, although it was planned with faster clocks. */
   readonly speedObstacle?: string;
 }
 

@@ -4,17 +4,17 @@ import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { planPhases, shortestDurationMs } from './phases.ts';
 
 export const USUAL_DURATION_MS = 60_000;
-/** A short run has time for so many elections. More seeds find more than longer ones. */
+/** A short run has time for this many elections. More seeds find more bugs than longer runs do. */
 const SHORT_RUN = { elections: 80, minMs: 30_000 };
-/** Faults that are timed by less than this are over before their effect can be measured. */
+/** Faults timed by a shorter failover are over before their effect can be measured. */
 const MIN_FAILOVER_MS = 150;
 
-/** What the seed's choice needs at least: one kind of disruption. */
+/** Randomly chosen faults need time for at least one kind of disruption. */
 const MIN_KINDS: readonly FaultKind[] = ['crash'];
-/** A run that has to be made longer for the seed's choice gets time for a mix like this. */
+/** A run that must be extended for randomly chosen faults gets time for a mix like this. */
 const USUAL_KINDS: readonly FaultKind[] = ['partition', 'crash', 'pause'];
 
-/** How long the store's election timeout is in true time. */
+/** The store's election timeout in real time. */
 export function findTrueElectionMs({
   electionTimeoutMs,
   speed = 1,
@@ -41,7 +41,7 @@ export function findUsualDurationMs({ failoverMs = USUAL_DURATION_MS }: System):
 }
 
 /**
- * The length of a run for which the user chose none: the usual one, unless its faults need more
+ * The duration of a run if the user chose none: the usual duration, unless the faults need more
  * time.
  *
  * @param kinds undefined if the seed draws them

@@ -10,11 +10,11 @@ import {
 } from '../../runtimes/containers/machine/survey.ts';
 
 /**
- * The system without the faults that this machine cannot inject, so that a seed draws only what
- * works. It tries the machine only if a seed could draw such a fault.
+ * Returns the system without the faults that this machine cannot inject, so that a seed draws only
+ * faults that work. The machine is probed only if a seed could draw such a fault.
  *
- * @param onDelay called with what it waits for, before each pull or build of an image
- * @throws HarnessError if the machine does not say whether it can inject one
+ * @param onDelay called with the reason for the delay, before each pull or build of an image
+ * @throws HarnessError if the probe does not show whether the machine can inject such a fault
  */
 export async function fitMachine(
   system: System,
@@ -25,7 +25,7 @@ export async function fitMachine(
   return dependsOnEngine ? applyChecks(system, await surveyMachine(onDelay)) : system;
 }
 
-/** Like `fitMachine`, for a system in containers and a machine that was already tried. */
+/** Like `fitMachine`, for a system in containers and a machine that was already probed. */
 export function applyChecks(system: System, checks: readonly Check[]): System {
   const missing = listOptionalAbilities(system).flatMap((ability) => {
     const failed = checks.find(({ name, ok }) => name === OPTIONAL_ABILITIES.get(ability) && !ok);
@@ -36,7 +36,7 @@ export function applyChecks(system: System, checks: readonly Check[]): System {
   return withoutAbilities(system, new Map(missing));
 }
 
-/** Those that an engine may lack, and that the faults of a seed can need. */
+/** The abilities that a container engine may lack, and that randomly drawn faults can need. */
 function listOptionalAbilities(system: System): readonly Ability[] {
   const needed = drawableFaults(system).flatMap((kind) => getFaultType({ kind }).abilities);
   return needed.filter(

@@ -4,8 +4,8 @@ import type { VerdictFile } from '../records/results.ts';
 import type { PlannedRun } from './plan.ts';
 
 /**
- * Plans the run that replaces a finished one, if that lacked only the faults which its system had
- * held back. Null otherwise: a run that has found anything else keeps its verdict.
+ * Plans the run that replaces a finished run whose only finding is that it lacked the faults that
+ * its system had held back. Null otherwise: a run with any other finding keeps its verdict.
  */
 export function planFollowUp(
   { planForActivity }: Pick<PlannedRun, 'planForActivity'>,

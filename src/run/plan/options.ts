@@ -14,7 +14,7 @@ import { retimeScenario } from './speed.ts';
 export const NODES = { least: 3, most: 9 };
 
 /**
- * The options of a run. Those that are left out are chosen from the seed, unless they name a
+ * The options of a run. Omitted options are chosen from the seed, unless they have a documented
  * default.
  */
 export interface RunOptions extends RunNeeds {
@@ -31,7 +31,7 @@ export interface RunOptions extends RunNeeds {
   readonly scenario?: string | Scenario;
   /** Ends the run at the first violation of its model. */
   readonly stopOnViolation?: boolean;
-  /** What a night tells its chains. @internal */
+  /** A night's instructions for the chains of this run. @internal */
   readonly chains?: ChainOrders | undefined;
 }
 

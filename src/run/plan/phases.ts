@@ -6,23 +6,23 @@ import type { RunConfig } from './config.ts';
 
 /** How a run's duration is divided, in ms. */
 export interface PhasePlan {
-  /** At least. A longer warm-up delays the other phases, and does not shorten them. */
+  /** A minimum. A longer warm-up delays the other phases, and does not shorten them. */
   readonly warmUpMs: number;
   readonly faultsMs: number;
-  /** It goes on if it has too few operations by then. */
+  /** The healed phase is extended if it has too few operations after this time. */
   readonly healedMs: number;
 }
 
 /** A phase with fewer ok reads or ok writes proves nothing. */
 export const MIN_OK = 5;
-/** A phase that needs more than its planned time grows in such steps. */
+/** A phase that needs more than its planned time is extended in steps of this length. */
 export const DELAY_STEP_MS = 500;
 
 /** A shorter run has no time for two faults aimed at the leader. */
 export const MIN_DURATION_MS = 10_000;
 /**
- * The whole history is checked after the run. Without chains, the whole scenario is also drawn
- * before it.
+ * The duration is limited because the whole history is checked after the run. Without chains, the
+ * whole scenario is also drawn before the run.
  */
 const MAX_DURATION_MS: number = 24 * 3_600_000;
 
@@ -52,7 +52,7 @@ export function shortestDurationMs(faultsMs: number): number {
   return durationMs;
 }
 
-/** When a warm-up ends that has enough operations after this time, unless it reaches its limit. */
+/** The length of a warm-up that has enough operations after `enoughMs`, ignoring its limit. */
 export function findWarmUpMs({ warmUpMs }: PhasePlan, enoughMs: number): number {
   return enoughMs <= warmUpMs ? warmUpMs : Math.ceil(enoughMs / DELAY_STEP_MS) * DELAY_STEP_MS;
 }

@@ -62,13 +62,13 @@ export interface PlannedRun {
   readonly config: RunConfig;
   readonly scenario: Scenario;
   /**
-   * Only on a fast clock: plans the run that takes its place if the store cannot follow.
+   * Only on a fast clock: plans the replacement run for a store that cannot keep up with the clock.
    * @internal
    */
   readonly planTrueSpeed?: (() => PlannedRun) | undefined;
   /**
-   * Only if the system may have held back faults: plans the run that takes its place if the nodes
-   * turn out to need them.
+   * Only if the system may have held back faults: plans the replacement run in case the nodes turn
+   * out to need those faults.
    * @internal
    */
   readonly planForActivity?: ((activity: NodeActivity) => PlannedRun) | undefined;
@@ -105,7 +105,7 @@ export function planRun(given: PlanOptions): PlannedRun {
     });
   }
   const settings = chooseSettings(drawn.settings, options, system);
-  // The kinds of a claim only limit those of a tour that is played alone.
+  // If a tour is played alone, a claim's kinds of fault only limit which kinds the tour uses.
   const faults = scenario.chains?.tour?.isAlone ? undefined : fixed.faults;
   const drawnOptions = drawnIn({ ...fixed, faults, workload: options.workload });
   const leftOut = {
@@ -148,33 +148,33 @@ export function planRun(given: PlanOptions): PlannedRun {
   };
 }
 
-/** The same seed with the faults that the system has held back. */
+/** Plans the same seed again, with the faults that the system had held back. */
 function planForActivity(given: PlanOptions, activity: NodeActivity): PlannedRun {
   const { system } = given;
   const revised = { ...system, ...system.reviseFaults?.(activity), reviseFaults: undefined };
   return planRun({ ...given, system: revised });
 }
 
-/** The plan that a finished run has followed: `planned`, or the one that took its place. */
+/** The plan that a finished run followed: `planned`, or the plan that replaced it. */
 export function findFollowedPlan(planned: PlannedRun, { system }: RunConfig): PlannedRun {
   return (system.lateActivity && planned.planForActivity?.(system.lateActivity)) ?? planned;
 }
 
-/** The same run in true time. It gets longer if its faults need that. */
+/** Plans the same run at normal speed, with a longer duration if its faults need that. */
 function planTrueSpeed(given: PlanOptions): PlannedRun {
   const { durationMs: chosenMs, system, faults = [] } = given;
   const durationMs = chosenMs && chooseDurationMs(chosenMs, system.electionTimeoutMs, faults);
   return planRun({ ...given, durationMs, speed: 1 });
 }
 
-/** The times of a scenario fit only its own speed, so the system's does not apply to it. */
+/** A scenario's times fit only its own speed, so the system's default speed does not apply. */
 function chooseSpeed({ speed, source, nameOf }: MergedOptions, system: System): number {
   const isTimed = source !== null && !source.scenario.isClassic;
   if (speed === undefined) return isTimed ? 1 : (system.speed ?? 1);
   return checkSpeed(nameOf('speed'), speed, system);
 }
 
-/** @throws UsageError if an option is out of range, or the system cannot have it */
+/** @throws UsageError if an option is out of range, or the system does not support it */
 function checkOptions(options: MergedOptions, system: System): FixedOptions {
   const { nameOf, source, faults } = options;
   const seed = checkCount('the seed', options.seed, 0, 2 ** 32 - 1);
@@ -232,7 +232,7 @@ function drawnIn(fixed: FixedOptions): readonly DrawnOption[] {
   );
 }
 
-/** Undefined if the seed draws it. */
+/** Undefined if the seed draws the number of nodes. */
 function findNodeCount(
   { nodes, source, nameOf }: MergedOptions,
   system: System,
@@ -323,9 +323,9 @@ function findImpliedWorkload({ consistency }: MergedOptions, system: System): st
 }
 
 /**
- * What the clients of a run do, and what their transactions must be.
+ * The workload of a run, and the consistency model that its transactions must satisfy.
  *
- * @throws UsageError if the system or the other options do not allow it
+ * @throws UsageError if the system or the other options do not allow them
  */
 function checkWorkload(
   workload: string,

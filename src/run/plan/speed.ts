@@ -7,10 +7,10 @@ import { type Scenario, scaleSteps } from '../../nemesis/scenario/scenario.ts';
 import { findTrueElectionMs } from './duration.ts';
 import { planPhases, shortestDurationMs } from './phases.ts';
 
-/** As for a store with quick elections: disks and links are no faster on a fast clock. */
+/** The same as for a store with quick elections, because a fast clock speeds up no disk or link. */
 const MIN_OPERATION_TIMEOUT_MS = 1000;
 
-/** @throws UsageError if the speed is out of range, or the system's runtime has none */
+/** @throws UsageError if the speed is out of range, or the runtime has no faster clocks */
 export function checkSpeed(option: string, speed: number, system: System): number {
   checkCount(option, speed, 1, RUN_OPTIONS.speed.max);
   if (speed === 1 || getTraits(system).usesContainers) return speed;
@@ -21,7 +21,7 @@ export function checkSpeed(option: string, speed: number, system: System): numbe
 
 /**
  * How long a client waits for an operation. By default, that is one election timeout, and so it
- * shrinks on a fast clock. Otherwise clients would sit out whole faults.
+ * shrinks on a fast clock. Otherwise one operation could block a client for a whole fault.
  */
 export function findFastTimeoutMs(system: System): number {
   const { operationTimeoutMs, electionTimeoutMs } = system;
@@ -33,8 +33,8 @@ export function findFastTimeoutMs(system: System): number {
 }
 
 /**
- * A scenario that names its speed, for another one: its steps take as long on the nodes' clocks as
- * before. Any other scenario stays as it is.
+ * Adapts a scenario that specifies its speed to another speed, so that its steps take as long on
+ * the nodes' clocks as before. Any other scenario is returned unchanged.
  */
 export function retimeScenario(scenario: Scenario, speed: number | undefined): Scenario {
   const { run } = scenario;

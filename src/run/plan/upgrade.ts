@@ -5,11 +5,11 @@ import { listFaultKinds } from '../../nemesis/kinds.ts';
 import type { MergedOptions, RunOptions } from './options.ts';
 
 /**
- * Applies the option `upgrade`: the nodes start with its first release, and the system gets the
- * ability.
+ * Applies the `upgrade` option: the nodes start with its first release, and the system gets the
+ * `upgrade` ability.
  *
- * @param given the options without those of the scenario
- * @throws UsageError if the system or the other options do not allow it
+ * @param given the options before the scenario's options were merged in
+ * @throws UsageError if the system or the other options do not allow an upgrade
  */
 export function withUpgrade(
   options: MergedOptions,
@@ -37,7 +37,7 @@ export function withUpgrade(
       );
     return {
       ...options,
-      // The moves are not drawn.
+      // The upgrades of the nodes are not drawn at random.
       ...(faults && { faults: faults.filter((kind) => kind !== 'upgrade-node') }),
       settings: { ...options.settings, [setting]: first },
       system: { ...system, abilities: new Set<Ability>([...system.abilities, 'upgrade']) },

@@ -3,7 +3,7 @@ import { findRecoveryMs } from '../findings/failure-sites.ts';
 import type { RunConfig } from './config.ts';
 
 const MIN_WAIT_MS = 30_000;
-/** A wait has time for at least so many operations that time out. */
+/** A wait lasts at least this many operation timeouts. */
 export const TIMEOUTS_PER_WAIT = 15;
 
 /** How long a healthy store has for an answer. */
@@ -13,7 +13,10 @@ export function findPatienceMs({
   return Math.max(MIN_WAIT_MS, TIMEOUTS_PER_WAIT * operationTimeoutMs);
 }
 
-/** A whole wait: the same for a store that may need elections first. A fast clock changes nothing. */
+/**
+ * The length of a full wait: like `findPatienceMs`, but for a store that may need elections first.
+ * A fast clock does not shorten it.
+ */
 export function findWholeWaitMs(
   config: Pick<RunConfig, 'operationTimeoutMs' | 'electionTimeoutMs'>,
 ): number {
