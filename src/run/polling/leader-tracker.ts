@@ -47,7 +47,7 @@ export class LeaderTracker {
   }
 
   #noteLeadership({ node, atNs, status }: Observation): void {
-    // A paused node cannot change its mind, and the end of a process is recorded elsewhere.
+    // A paused node cannot change its role, and the exit of a process is recorded elsewhere.
     if (status === null) return;
     const { role, incarnation, term } = status;
     const leads = role === 'leader';
@@ -88,7 +88,7 @@ export function leaderChanges(
   }).length;
 }
 
-/** The same for a run with or without shards. */
+/** Like `leaderChanges`, for a run with or without shards. */
 export function countTakeovers(
   observations: readonly RunObservation[],
   isDuring: (atNs: number) => boolean,

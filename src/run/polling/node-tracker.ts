@@ -74,7 +74,9 @@ export class NodeTracker {
     });
   }
 
-  /** Once a second, and on both sides of a restart, a new term or a new role. */
+  /**
+   * Records the status once a second, and just before and after a restart, new term or new role.
+   */
   #noteStatus({ node, atNs, status }: Observation): void {
     const { incarnation = 0, term, lastIndex, commitIndex } = status ?? {};
     if (this.#statuses === null || (lastIndex ?? commitIndex) === undefined) return;
@@ -88,7 +90,8 @@ export class NodeTracker {
       last?.seen.incarnation !== incarnation ||
       last.seen.term !== term ||
       last.seen.leads !== leads;
-    // A new leader may fill its log within a second, and the rules of Raft need two polls before that.
+    // A new leader may fill its log within a second, and the Raft invariants need two polls before
+    // that.
     const isDue =
       isBreak || (leads && last.isFirst) || seen.atNs - last.recorded.atNs >= STATUS_INTERVAL_NS;
     if (isBreak && last && last.seen !== last.recorded)
