@@ -55,7 +55,7 @@ export function makeRunFolder(results: string, config: RunConfig, startedAt: Dat
   }
 }
 
-/** The name under which a stored run has its containers. */
+/** The name of a stored run's containers. */
 export function readEngineId({ runId, engineId }: RunFile): string {
   return engineId ?? runId;
 }
@@ -198,8 +198,8 @@ export function readDiagnosis(folder: string): Diagnosis | null {
 }
 
 /**
- * The same, but null unless it is about the finding with this key.
- * A run may show several bugs, and diagnoses only its first.
+ * Like `readDiagnosis`, but null unless the diagnosis is about the finding with this key. A run may
+ * show several bugs, and only the first is diagnosed.
  */
 export function readStoredDiagnosis(folder: string, key: string): Diagnosis | null {
   try {

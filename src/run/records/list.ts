@@ -78,7 +78,7 @@ export function describeResult(
 }
 
 /**
- * The folder of a run, by its folder, id or seed; without a name, that of the latest run.
+ * Finds a run's folder by its path, id or seed. Without a name, finds the latest run.
  *
  * @throws UsageError if there is no such run
  */

@@ -12,7 +12,7 @@ import { RUN_FILES } from './folder.ts';
 const TIME = /^\d{4}-\d\d-\d\dT\S+ ?/;
 const BATCH_LINES = 1000;
 
-/** A saved line. One without a time continues the line before it. */
+/** A line of a saved log. A line without a time continues the previous line. */
 interface LogLine {
   readonly timeMs: number | undefined;
   readonly text: string;
@@ -33,13 +33,13 @@ export function readNodeLog(folder: string, node: number): Iterable<string> {
   return readLines(getLogPath(folder, node));
 }
 
-/** Adds a line for each start and exit to the logs of a run, in place of earlier such lines. */
+/** Adds a marker line for each start and exit to a run's logs, replacing earlier markers. */
 export function markLogs(folder: string, lives: readonly LifeEvent[]): void {
-  const placed = lives.filter(({ logMs }) => logMs !== undefined);
-  for (const node of new Set(placed.map((event) => event.node))) {
+  const timedEvents = lives.filter(({ logMs }) => logMs !== undefined);
+  for (const node of new Set(timedEvents.map((event) => event.node))) {
     const file = getLogPath(folder, node);
     if (!existsSync(file)) continue;
-    const own = placed.filter((event) => event.node === node);
+    const own = timedEvents.filter((event) => event.node === node);
     const temporary = `${file}.tmp`;
     const batch: string[] = [];
     writeFileSync(temporary, '');
@@ -48,7 +48,7 @@ export function markLogs(folder: string, lives: readonly LifeEvent[]): void {
         appendFileSync(temporary, batch.splice(0).join(''));
     }
     appendFileSync(temporary, batch.join(''));
-    // Unlike a rename, this keeps the log's second name.
+    // Unlike a rename, a copy keeps the hard link that gives the log its second name.
     copyFileSync(temporary, file);
     rmSync(temporary);
   }

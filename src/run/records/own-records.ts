@@ -14,8 +14,9 @@ import { formatModelCommand, RUN_FILES, writeWhole } from './folder.ts';
 import type { RunFile } from './results.ts';
 
 /**
- * What a run of the user's own operations keeps: a copy of their module, and the model's words and
- * states. A folder may come from somebody else, so the copy runs only if the user names it.
+ * What a run of the user's own operations saves: a copy of their module, and the model's
+ * descriptions of operations and states. A folder may come from somebody else, so the copy is
+ * executed only if the user names it.
  */
 
 const WORDS = 'words.json';
@@ -50,9 +51,9 @@ export function hashHistory(folder: string): string {
 }
 
 /**
- * Refuses to check a run with other operations than those that it was recorded with.
+ * Refuses to check a run with operations that differ from those it was recorded with.
  *
- * @throws UsageError unless these are the operations that the run had, or it had none
+ * @throws UsageError unless `own` are the run's operations, or the run had none
  */
 export function requireSameOperations(
   folder: string,

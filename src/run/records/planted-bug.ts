@@ -1,6 +1,6 @@
 import type { RunFile } from './results.ts';
 
-/** What the records of a run say has caused its violation. */
+/** The cause that a run's records give for a planted violation. */
 export const PLANTED_OPTION = 'a planted bug';
 
 /** Whether a night has falsified answers in this run, to prove that it finds violations. */

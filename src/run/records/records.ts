@@ -61,14 +61,14 @@ export interface RunRecords {
 }
 
 /**
- * How far a node without traces has said that it is. Its `incarnation` changes with each start.
+ * The log position that a node without traces has reported. `incarnation` changes with each start.
  * @internal
  */
 export interface StatusRecord
   extends Pick<NodeStatus, 'incarnation' | 'term' | 'lastIndex' | 'commitIndex'> {
   readonly atNs: number;
   readonly node: number;
-  /** Whether it says that it leads that term. Missing unless the term is the store's own. */
+  /** Whether the node claims to lead that term. Missing unless the term is the store's own. */
   readonly leads?: boolean;
 }
 
@@ -79,9 +79,9 @@ export interface StatusRecord
  */
 export type RunObservation =
   /**
-   * The cluster is up. `traceNs` is this moment on the clock of the nodes' traces, and `logNs`
-   * on that of their logs, if it differs. Without `testsReading`, a rule counts even if it breaks
-   * before any fault.
+   * The cluster is up. `traceNs` is this moment on the clock of the nodes' traces, and `logNs` on
+   * the clock of their logs, if that differs. Without `testsReading`, a broken invariant counts
+   * even if it breaks before any fault.
    */
   | {
       readonly type: 'start';
@@ -94,18 +94,18 @@ export type RunObservation =
   | ({ readonly type: 'leader' } & LeaderRecord)
   | ({ readonly type: 'leadership' } & LeadershipRecord)
   | ({ readonly type: 'status' } & StatusRecord)
-  /** Instead of `leader`, if several nodes lead: those that did when they last answered. */
+  /** Replaces `leader` if several nodes lead: the nodes that led when they last answered. */
   | { readonly type: 'shard leaders'; readonly atNs: number; readonly nodes: readonly number[] }
   /** Only if there were any. */
   | { readonly type: 'copies'; readonly copies: readonly CopiedPath[] }
   /** Only if there were any. */
   | { readonly type: 'uncut files'; readonly nodes: readonly UncutFiles[] }
   | ({ readonly type: 'clock' } & ClockRecord)
-  /** A node has a new process, for whatever reason. Only where others can restart nodes too. */
+  /** A node has a new process, for any reason. Recorded only where others can restart nodes too. */
   | ({ readonly type: 'restart' } & RestartRecord)
   /** A fault was skipped, started, ended or measured. The last record of a fault counts. */
   | { readonly type: 'fault'; readonly fault: FaultRecord }
-  /** Why the cluster lacks kinds of fault, if its start has shown that. */
+  /** Why some kinds of fault are unavailable, if that was found when the cluster started. */
   | { readonly type: 'left out'; readonly reasons: Readonly<Record<string, string>> }
   /** The number of calls for each crash point of each node. Only if they were watched. */
   | { readonly type: 'crash points'; readonly calls: readonly (readonly [string, number])[] }
@@ -138,8 +138,8 @@ export type RunObservation =
   /** A node has exited in another way, without an excuse, which ends the run. */
   | ({ readonly type: 'unexpected exit' } & EndRecord)
   /**
-   * An exit that would be a finding of this kind, if `allowedExits` did not list it, or its night
-   * did not know it.
+   * An exit that would be a finding of this kind, but `allowedExits` lists it or the run's night
+   * already knows it.
    */
   | ({
       readonly type: 'allowed exit';
@@ -166,11 +166,11 @@ export type RunObservation =
     }
   | ({ readonly type: 'silent watch' } & SilentWatch)
   | { readonly type: 'chain'; readonly chain: ChainRecord }
-  /** The cells that its chains could try, and the calls to the disk that they have seen. */
+  /** The cells that the run's chains could try, and the disk calls that they have seen. */
   | { readonly type: 'learned'; readonly tried: Tried }
   | ({ readonly type: 'failed watch' } & FailedWatch)
   /**
-   * A store on a fast clock has stalled, and gets the true date. Nothing after this is a finding.
+   * A store on a fast clock has stalled, and gets the real date. Nothing after this is a finding.
    */
   | { readonly type: 'date set back' }
   /** A run on a fast clock has ended at normal speed. */
@@ -185,7 +185,7 @@ export type RunObservation =
   | { readonly type: 'messages'; readonly count: number }
   /** The nodes have sent each other nothing, as `Cluster.areNodesSilent` says. */
   | { readonly type: 'no messages' }
-  /** What the nodes did only after their trial, so that the seed drew no faults for it. */
+  /** Activity that the nodes did not show in their trial, so the seed drew no faults for it. */
   | { readonly type: 'late activity'; readonly activity: NodeActivity }
   /** Where the requests went. Only for a user's client. */
   | ({ readonly type: 'client traffic' } & ClientTraffic)
@@ -200,8 +200,7 @@ export type RunObservation =
   | ({ readonly type: 'end' } & RunEnd);
 
 /**
- * What has ended a stall: the normal rate of the clocks, or the true date. `none` if neither made a
- * difference.
+ * What ended a stall: the normal clock rate, or the real date. `none` if neither made a difference.
  */
 export type Cure = 'rate' | 'date' | 'none';
 

@@ -79,7 +79,7 @@ export interface RunFile {
    */
   readonly target?: readonly string[];
   /**
-   * The same as data, which is what splitbrain reads.
+   * `target` as structured data. splitbrain reads this field.
    * @internal
    */
   readonly store?: StoreChoice;

@@ -35,11 +35,11 @@ import type { VerdictFile } from './results.ts';
 type SystemFinder = (config: RunConfig) => System | null;
 
 /**
- * Reads the records of a run, even if it was killed. Its own system checks the traces. If that is
- * not at hand, what the system found at the end of the run counts.
+ * Reads the records of a run, even if it was killed. The run's own system checks the traces. If
+ * that system is not available, the result that it found at the end of the run is used.
  *
- * @param given the user's own operations. Default: those of the system
- * @throws UsageError if the folder is not that of a run
+ * @param given the user's own operations. Default: the system's operations
+ * @throws UsageError if the folder is not a run's folder
  */
 export async function readRecords(
   folder: string,

@@ -34,13 +34,13 @@ export interface StreamPart {
 
 /** The rare situations that a run has reached. */
 export interface SituationsPart {
-  /** What the run has tried, and what it has not. Missing in runs of older versions. */
+  /** Which situations the run reached, and which it did not. Missing in runs of older versions. */
   readonly situations?: Situations;
 }
 
-/** What a pass is evidence for. */
+/** What a passing run counts as evidence for. */
 export interface CoveragePart {
-  /** What it has tested, and what it could not. Missing in runs of older versions. @internal */
+  /** What the run tested, and what it could not. Missing in runs of older versions. @internal */
   readonly coverage?: Coverage;
 }
 
@@ -72,7 +72,7 @@ export interface StreamRecord {
   } | null;
   /** How many keys were too expensive to check during the run, and when it gave up on the first. */
   readonly givenUp: { readonly keys: number; readonly sinceNs: number } | null;
-  /** The error with which it failed; null if none. */
+  /** The error with which the check failed; null if none. */
   readonly failure: string | null;
   /** The result in a phrase. */
   readonly detail: string;

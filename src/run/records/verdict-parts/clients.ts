@@ -23,7 +23,7 @@ export interface PerformancePart {
 export interface Propagation {
   /** How many messages the nodes sent each other, including those that were lost. */
   readonly messages: number;
-  /** The same, divided by the number of all operations: Maelstrom's `msgs-per-op` of `servers`. */
+  /** `messages` divided by the number of operations: Maelstrom's `msgs-per-op` of `servers`. */
   readonly messagesPerOperation: number;
   /**
    * The time from the acknowledgement of an element until the last read that missed it: Maelstrom's

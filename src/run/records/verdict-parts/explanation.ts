@@ -8,7 +8,8 @@ export interface ExplanationPart {
    */
   readonly story?: readonly StoryLine[];
   /**
-   * What the verdict rests on and the run could not test, each in a sentence. Missing if nothing.
+   * Assumptions behind the verdict that the run could not test, one sentence each. Missing if there
+   * are none.
    */
   readonly assumptions?: readonly string[];
   /**

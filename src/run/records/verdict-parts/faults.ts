@@ -14,7 +14,7 @@ export interface FaultsPart {
     readonly happened: number;
     /**
      * How many other rounds of a classic were played blind: nothing went wrong, but nothing showed
-     * that they reached their situation. Missing if there were none.
+     * that they reached the classic's situation. Missing if there were none.
      */
     readonly blind?: number;
     /**
@@ -23,9 +23,9 @@ export interface FaultsPart {
      */
     readonly problem?: string;
   };
-  /** What became of each step in one of those rounds. Missing for random faults. @internal */
+  /** The result of each step in one of the rounds. Missing for random faults. @internal */
   readonly shownRound?: ShownRound;
-  /** The same for the rounds around it. Missing if there are none. @internal */
+  /** The rounds before and after `shownRound`. Missing if there are none. @internal */
   readonly otherRounds?: readonly ShownRound[];
   /** Each fault with its measured effect. */
   readonly faults: readonly FaultRecord[];
@@ -37,25 +37,25 @@ export interface ShownRound {
   readonly round: number;
   /** Missing unless it is a round of a classic. */
   readonly classic?: string;
-  /** `failed` if the violation of its run is blamed on it. Missing in runs of older versions. */
+  /** `failed` if the run's violation is blamed on this round. Missing in older runs. */
   readonly result?: 'failed' | 'played out' | 'blind' | 'went wrong' | 'cut short';
-  /** If it has failed: when that first showed, which may be after the round. */
+  /** For a failed round: when the failure first showed, which may be after the round. */
   readonly failedNs?: number;
   /** Missing unless it went wrong. */
   readonly problem?: string;
-  /** With the operations that succeeded during each. */
+  /** The steps, each with the number of operations that succeeded during it. */
   readonly steps: readonly (StepRecord & { readonly reads: number; readonly writes: number })[];
 }
 
-/** What came of each chain of faults. */
+/** The result of each chain of faults. */
 export interface ChainsPart {
   /** Each chain with its result. @internal */
   readonly chains?: readonly ChainResult[];
-  /** What its chains have tried. @internal */
+  /** What the run's chains have tried. @internal */
   readonly tried?: Tried;
   /**
-   * Until when all is known to have been well before its first site. Missing without sites, and in
-   * runs of older versions.
+   * The last time before the first failure site at which the store is known to have been correct.
+   * Missing without `sites`, and in runs of older versions.
    * @internal
    */
   readonly lastWellNs?: number;
@@ -63,13 +63,13 @@ export interface ChainsPart {
 
 /** The calls that the nodes made to their disks. */
 export interface CrashPointsPart {
-  /** The crash points that the nodes came to. Missing if the run did not watch them. */
+  /** The crash points that the nodes reached. Missing if the run did not watch them. */
   readonly crashPoints?: PointCounts;
-  /** Set if its nodes synced too rarely to have synced each write before its answer. @internal */
+  /** Set if the nodes synced too rarely to have synced each write before answering. @internal */
   readonly fewSyncs?: SyncCounts;
 }
 
-/** What came of damaged files. */
+/** The result of damaging a node's files. */
 export interface DamagePart {
   /** What became of the node whose files were damaged, as a phrase. Missing if there is none. */
   readonly victim?: string;
@@ -77,11 +77,11 @@ export interface DamagePart {
 
 /** Whether the clocks ran fast, and whether that mattered. */
 export interface SpeedPart {
-  /** How many times as fast the clocks of the store ran. Missing at normal speed. */
+  /** The speed-up factor of the store's clocks. Missing at normal speed. */
   readonly speed?: number;
-  /** Whether any stall of a run with a speed has stayed at normal speed. @internal */
+  /** Whether any stall on the fast clock persisted at normal speed. @internal */
   readonly isAtNormalSpeedToo?: true;
-  /** Why the run kept the normal speed, although it was planned with a speed. */
+  /** Why the run stayed at normal speed, although it was planned with faster clocks. */
   readonly speedObstacle?: string;
 }
 

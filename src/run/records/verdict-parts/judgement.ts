@@ -11,7 +11,7 @@ export interface JudgementPart {
   readonly verdict: Verdict;
   /** The verdict in one sentence. */
   readonly sentence: string;
-  /** The sentence without the word of the verdict. Missing in runs of older versions. */
+  /** `sentence` without its leading verdict. Missing in runs of older versions. */
   readonly summary: string;
   /** All reasons for the verdict. The first one is in the sentence. Empty if the run is valid. */
   readonly reasons: readonly string[];
@@ -23,8 +23,8 @@ export interface JudgementPart {
    */
   readonly failure?: Failure;
   /**
-   * The same for the later reasons of a violation, by their positions. `check` and `invariants` have
-   * those that are missing.
+   * Like `failure`, for the later reasons of a violation, by their index. The details of reasons
+   * without an entry are in `check` and `invariants`.
    * @internal
    */
   readonly laterFailures?: Readonly<Record<number, Failure>>;
@@ -36,13 +36,13 @@ export interface JudgementPart {
 export interface SymptomsPart {
   /** How a violation shows. Missing for other verdicts, and in runs of older versions. */
   readonly symptom?: Symptom;
-  /** The same for each of its findings, without details. @internal */
+  /** The symptom of each finding, without details. @internal */
   readonly symptoms?: readonly FoundSymptom[];
   /** The findings for which the store may not be to blame. Missing if there is none. @internal */
   readonly doubts?: readonly DoubtedSymptom[];
   /**
-   * The symptoms of the exits that only `allowedExits` excuses, or that its night knew. Missing if
-   * there is none.
+   * The symptoms of the exits that were excused only by `allowedExits`, or because the run's night
+   * already knew them. Missing if there are none.
    * @internal
    */
   readonly allowedExits?: readonly FoundSymptom[];
@@ -62,32 +62,32 @@ export interface HarnessErrorPart {
 /** Where and when a run went wrong, so that it can be repeated without a seed. */
 export interface SitesPart {
   /**
-   * Of its first failure, and of data that stayed wrong or of a whole outage. Only if no seed
-   * repeats the run.
+   * The site of the first failure, and a second site for data that stayed wrong or for a whole
+   * outage. Only if the seed cannot reproduce the run.
    * @internal
    */
   readonly sites?: readonly FailureSite[];
-  /** Before the first of these. @internal */
+  /** The last stops before the first of the `sites`. @internal */
   readonly lastStops?: readonly LastStop[];
 }
 
 /** Where and when a run went wrong. @internal */
 export interface FailureSite {
-  /** The guilty nodes, such as the one that gave a wrong answer. Empty if the records name none. */
+  /** The nodes to blame, such as one that gave a wrong answer. Empty if the records name none. */
   readonly nodes: readonly number[];
-  /** The node that gave the answer which the wrong one contradicts. It may be the broken one. */
+  /** The node whose answer the wrong answer contradicts. This node may be the broken one. */
   readonly witness?: number;
   /**
-   * Until when all was well, such as the call of a write that was lost, or the last success before
-   * an outage.
+   * The last time at which nothing was wrong, such as the call of a write that was lost, or the
+   * last success before an outage.
    */
   readonly sinceNs: number;
-  /** By when it had gone wrong, so that no later fault is its cause. */
+  /** The time by which the failure had happened, so no later fault can be its cause. */
   readonly atNs: number;
 }
 
 /**
- * A fault or a strike that stopped a guilty node. Only shrinking can tell whether it matters.
+ * A fault or a strike that stopped a blamed node. Only shrinking can tell whether it matters.
  * @internal
  */
 export interface LastStop {

@@ -26,7 +26,8 @@ export interface RestartsPart {
   /** Restarts that something else caused, such as an upgrade. Missing if there were none. */
   readonly restarts?: readonly RestartRecord[];
   /**
-   * Such restarts and their cause, as a phrase. Missing if there were none, or `sentence` has them.
+   * These restarts and their cause, as a phrase. Missing if there were none, or if `sentence`
+   * mentions them.
    */
   readonly disturbance?: string;
 }
@@ -45,7 +46,7 @@ export interface ClocksPart {
   readonly clocks: readonly ClockRecord[];
 }
 
-/** A node has begun or ceased to say that it leads, whatever the others say. @internal */
+/** A node has started or stopped claiming to lead, whatever the other nodes say. @internal */
 export interface LeadershipRecord {
   readonly atNs: number;
   readonly node: number;
