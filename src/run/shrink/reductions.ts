@@ -16,7 +16,7 @@ import { describeGuarantee, type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { findCalmEndNs } from '../verdict/rule-watch.ts';
 
-/** A scenario that says everything about its run. */
+/** A scenario that specifies every option of its run. */
 export interface WholeScenario extends Scenario {
   readonly run: Needs;
 }
@@ -49,12 +49,12 @@ export function canReplace(verdict: VerdictFile, original: VerdictFile): boolean
   const countInjected = ({ faults }: VerdictFile) =>
     faults.filter(({ state }) => state === 'done').length;
   const [failure] = original.symptoms ?? [];
-  // Both lead with it, so the simpler run has no other cause.
+  // Both runs must have this failure as their first symptom, so the simpler run has no other cause.
   const isSame = failure !== undefined && standsFor((verdict.symptoms ?? []).slice(0, 1), failure);
   return isSame && countInjected(verdict) <= countInjected(original);
 }
 
-/** The round of a tour to which its failure is attributed, alone. Null if there is no such round. */
+/** Reduces a tour to the round that its failure is attributed to. Null if there is none. */
 export function onlyFailedRound(
   scenario: WholeScenario,
   { chains = [], ending }: VerdictFile,
@@ -78,7 +78,7 @@ export function planReduced(scenario: WholeScenario, plan: PlannedRun): PlannedR
   return planRun({ seed: scenario.run.seed, system: plan.system, scenario, stopOnViolation });
 }
 
-/** A guarantee is checked only at the end, so its scenario cannot be run with that option. */
+/** A guarantee is checked only at the end, so its run cannot use `--stop-on-violation`. */
 export function stopsOnViolation({ system, config }: PlannedRun): boolean {
   return (
     config.stopOnViolation === true && describeGuarantee(config.workload, system) === undefined
@@ -93,8 +93,8 @@ export function findFailureMs(verdict: VerdictFile): number | null {
   const { invariants, faults, phases, ending } = verdict;
   const answeredNs = findFirstViolationNs(verdict);
   const brokenNs = invariants?.findings[0]?.atNs;
-  // For an observed Raft the broken rule is the failure, even if it was seen later. But one that
-  // broke before any fault counts only once a client has noticed it.
+  // For an observed Raft, the broken invariant is the failure, even if it was seen later. But an
+  // invariant that broke before any fault counts only once a client has noticed it.
   const times =
     invariants?.rules && typeof brokenNs === 'number'
       ? [brokenNs < findCalmEndNs(faults) ? (answeredNs ?? brokenNs) : brokenNs]
@@ -108,8 +108,8 @@ export function findFailureMs(verdict: VerdictFile): number | null {
 }
 
 /**
- * Without the steps that begin after the failure, and as short as that allows. They cannot have
- * caused it, and in the simulator everything before it stays the same.
+ * Drops the steps that begin after the failure, and shortens the run as far as that allows. Those
+ * steps cannot have caused the failure, and in the simulator everything before it stays the same.
  *
  * @param enoughMs when the warm-up had enough operations
  */
@@ -188,7 +188,7 @@ function roundUp(durationMs: number): number {
   return Math.max(MIN_DURATION_MS, Math.ceil(durationMs / 1000) * 1000);
 }
 
-/** The first steps at once, or all of them in half of the time. */
+/** Moves the steps earlier: so that the first begins at once, or each to half its time. */
 export const earlier: Reduction = (scenario) => {
   const { steps } = scenario;
   // A step that only sets the rate at the start stays there.
@@ -206,7 +206,7 @@ export const earlier: Reduction = (scenario) => {
   return [moved((atMs) => atMs - firstMs), moved((atMs) => atMs / 2)];
 };
 
-/** Without all steps, without halves of them, quarters, and so on down to single ones. */
+/** Removes all steps, then each half, each quarter, and so on down to single steps. */
 export const fewerSteps: Reduction = (scenario) => {
   const { steps } = scenario;
   const proposals: WholeScenario[] = [];
@@ -229,8 +229,8 @@ const LOAD = ['nodes', 'concurrency', 'rate', 'keys'] as const;
 const LEAST: Load = { nodes: 3, concurrency: 2, rate: 5, keys: 1 };
 
 /**
- * Fewer nodes, clients, keys and operations: as few as possible, of all and of each, then half as
- * many.
+ * Reduces nodes, clients, keys and operations: first to the minimum, together and one at a time,
+ * and then by half.
  */
 export const lessLoad: Reduction = (scenario) => {
   const { run } = scenario;
@@ -252,7 +252,7 @@ export const fewerExtras: Reduction = (scenario) => [
   ...(scenario.run.latency ? [withRun(scenario, { latency: undefined })] : []),
 ];
 
-/** All settings as in the simplest store, then each by itself. */
+/** Resets the settings to those of the simplest store: all at once, then one at a time. */
 export function plainer(plain: Settings): Reduction {
   return (scenario) => {
     const { settings } = scenario.run;

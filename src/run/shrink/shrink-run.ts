@@ -23,8 +23,8 @@ export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
 }
 
 /**
- * Looks in memory for the simplest run that fails like the one in a folder, and does it again with
- * records of its own.
+ * Looks in memory for the simplest run that fails like the run in a folder, and then repeats that
+ * simplest run with its own records.
  *
  * @returns null if nothing simpler was found in time
  */

@@ -33,7 +33,7 @@ export interface RunToShrink {
 /** A failed run, and the means to try simpler ones. */
 export interface ShrinkRequest {
   readonly plan: PlannedRun;
-  /** That of the run, which is a violation. */
+  /** The run's verdict, which is a violation. */
   readonly verdict: VerdictFile;
   /** Ends the search. What was found so far counts. */
   readonly stop: StopSignal;
@@ -42,18 +42,18 @@ export interface ShrinkRequest {
   readonly onProgress?: (best: RunToShrink) => void;
 }
 
-/** What fails in rare moments only may still fail with another seed. */
+/** A failure that depends on rare timing may still occur with another seed. */
 const OTHER_SEEDS = 5;
 /** How much of the time before a failure is tried alone, and with how many seeds. */
 const LAST_MOMENTS_MS = [2000, 4000, 8000];
 const SHORT_RUN_SEEDS = 8;
-/** A trial run goes on for so long after the moment at which the failure is expected. */
+/** A trial run continues for this long after the moment at which the failure is expected. */
 const MARGIN_MS = 2000;
 
 /** The simplest failure that was found. */
 export interface Simplest extends RunToShrink {
   /**
-   * Whether each of its faults is needed: without it, nothing failed with any seed that was tried.
+   * Whether each of its faults is needed: without any one of them, no seed that was tried failed.
    */
   readonly isMinimal: boolean;
 }
@@ -156,8 +156,8 @@ class Attempts {
   }
 
   /**
-   * @param expectedMs when it should have failed; null to run to the end
-   * @returns the first failure with one of some seeds, beginning with that of the scenario
+   * @param expectedMs when the scenario should have failed; null to run to the end
+   * @returns the first failure among `seeds` consecutive seeds, beginning with the scenario's
    */
   async fail(
     scenario: WholeScenario,
@@ -188,7 +188,7 @@ class Attempts {
       );
       return canReplace(verdict, this.#original) ? { scenario, verdict } : null;
     } catch (error) {
-      // Some steps need others, or nodes that are gone.
+      // Some steps depend on steps or nodes that the reduction has removed.
       if (error instanceof UsageError) return null;
       throw error;
     }

@@ -28,14 +28,15 @@ export interface ShrunkFile {
   readonly run: string;
   /** How many faults the original run had, and how many of them are left. */
   readonly faults: { readonly before: number; readonly left: number };
-  /** Whether it was tried without each of the remaining faults, and did not fail. */
+  /** Whether the run was tried without each of the remaining faults, and did not fail. */
   readonly isMinimal: boolean;
   /** How often it failed, if the same run does not always end in the same way. */
   readonly repeated?: { readonly failed: number; readonly runs: number };
   /** How many tries each simpler form has passed, so that a later search can go on. */
   readonly passes?: Readonly<Record<string, number>>;
   /**
-   * For a run on a fast clock: whether one try at true speed failed too. Missing if none has told.
+   * For a run on a fast clock: whether one try at normal speed failed too. Missing if no try was
+   * conclusive.
    */
   readonly failsAtTrueSpeed?: boolean;
 }
@@ -46,7 +47,7 @@ export interface ShrunkOutcome extends RunOutcome {
   readonly scenario: Scenario;
 }
 
-/** The file with the scenario of the simplest run, for people. */
+/** The path of the simplest run's scenario in its human-readable form. */
 export function locateShrunkScenario(original: string): string {
   return join(original, FOLDER, YAML_FILE);
 }
@@ -101,12 +102,12 @@ export function saveShrunk(
     toScenarioFile({ ...scenario, run: { ...scenario.run, seed } }),
   );
   writeWhole(join(folder, YAML_FILE), formatScenario(scenario, system.nodeNames));
-  // Last, because readers take the folder for whole once it has this file.
+  // Written last, because readers treat the folder as complete once this file exists.
   writeJson(join(folder, FILE), shrunk);
   return { ...simplest, folder: kept, shrunk, scenario };
 }
 
-/** The run stays while another process may still write its report, and print its path. */
+/** Keeps the earlier run if another process may still write its report and print its path. */
 function removeEarlierRun(original: string): void {
   const earlier = readShrunk(original);
   if (earlier === null) return;

@@ -21,10 +21,11 @@ export interface FlatChain {
 }
 
 /**
- * What the failed run has done at one moment: it began or healed a fault, or steered its clients.
+ * One thing that the failed run did at one moment: it began or healed a fault, or steered its
+ * clients.
  */
 interface Move {
-  /** With the waits that it had. */
+  /** The step, with its original waits. */
   readonly step: Step & { readonly action: Action };
   readonly fault?: PlayedFault;
   readonly atMs: number;
@@ -37,10 +38,10 @@ interface Move {
 const LOAD_FIELDS = ['avoid', 'only'] as const;
 
 /**
- * A wait for an event stays if the step before it stays, because that step has caused the event.
- * Any other wait becomes the time that has really passed.
+ * A wait for an event is kept if the step before it is kept, because that step caused the event.
+ * Any other wait is replaced by the time that really passed.
  *
- * @param prefix of the ids of its faults
+ * @param prefix the prefix of the chain's fault ids
  */
 export function writeChain(guess: ScenarioGuess, prefix = ''): FlatChain {
   const kept = new Set(guess.faults);
@@ -66,7 +67,7 @@ export function writeChain(guess: ScenarioGuess, prefix = ''): FlatChain {
 
 /** Turns the times of moves into waits. */
 class ChainWriter {
-  /** What clients do by now. It becomes a step only if a fault meets it. */
+  /** The latest orders to the clients. They become a step only if a fault happens under them. */
   load: Move | undefined;
   readonly #restMs: number;
   readonly #steps: Step[] = [];
@@ -81,7 +82,7 @@ class ChainWriter {
   #backMs = 0;
   #skippedMs = 0;
 
-  /** @param restMs no calm between two faults lasts longer */
+  /** @param restMs the longest pause between two faults */
   constructor(restMs: number) {
     this.#restMs = restMs;
   }
@@ -118,7 +119,7 @@ class ChainWriter {
       action,
     });
     this.#backMs = Math.max(this.#backMs, atMs, findBackMs(fault ? [fault] : []));
-    // A step in the background holds up no other, so the next step has its wait too.
+    // A background step delays no other step, so the next step gets the same wait.
     if (!isInBackground) [this.#cue, this.#sinceMs] = [{}, Math.max(this.#sinceMs, doneMs)];
   }
 
@@ -131,14 +132,15 @@ class ChainWriter {
       end.action.what === begin.action.id &&
       !(begin.isInBackground || end.waitUntil || end.action.links);
     if (!isPlain) return { steps: this.#steps, lengthMs };
-    // A fault that only ends is one line.
+    // A fault that is directly followed by its healing becomes a single step with `forMs`.
     const action = { ...begin.action, forMs: Math.max(MIN_FAULT_MS, end.waitMs ?? 0) } as Action;
     return { steps: [...this.#steps.slice(0, -2), { ...begin, action }], lengthMs };
   }
 }
 
 /**
- * Those of the chains of a guess, also of their other faults, in the order in which they happened.
+ * Lists the moves of a guess's chains in the order in which they happened, including the moves of
+ * faults that the guess leaves out.
  */
 function listMoves(
   { run, played, faults, hasOwnLoad }: ScenarioGuess,
@@ -165,7 +167,7 @@ function listMoves(
   );
 }
 
-/** The start of a fault, and its end if steps of its own have healed it. */
+/** The start of a fault, and its end if separate steps healed it. */
 function listMovesOf(fault: PlayedFault, id: string, run: RecordedRun): readonly Move[] {
   const { origin, startMs, leadMs = 0, injectionMs } = fault;
   const measured = toAction(fault, id, run);
@@ -178,7 +180,7 @@ function listMovesOf(fault: PlayedFault, id: string, run: RecordedRun): readonly
     place,
   });
   const planned = origin?.step.action;
-  // An ambush has become its kills.
+  // An ambush has already been replaced by its kills.
   if (origin === undefined || planned?.type !== 'fault' || planned.fault.kind === 'ambush')
     return [begin({ isInBackground: isRequest(fault.fault) }, measured)];
   const { forMs, until } = planned;
@@ -189,8 +191,8 @@ function listMovesOf(fault: PlayedFault, id: string, run: RecordedRun): readonly
 }
 
 /**
- * The steps that have healed a fault, also those for only some of its links. Its record has the
- * start of the first one, and the end of the last one.
+ * The steps that healed a fault, including steps that healed only some of its links. The fault's
+ * record has the start of the first step and the end of the last.
  */
 function listHeals(fault: PlayedFault, plannedId: string, id: string): readonly Move[] {
   const { origin, endMs, healingMs } = fault;
@@ -209,10 +211,10 @@ function listHeals(fault: PlayedFault, plannedId: string, id: string): readonly 
 }
 
 /**
- * The orders to clients in one chain. They have no records, so their times follow from the moves
- * around them.
+ * The orders to clients in one chain. They are not recorded, so their times are derived from the
+ * moves around them.
  *
- * @param moves those of all its faults
+ * @param moves the moves of all faults of the chain
  */
 function listLoads(moves: readonly Move[]): readonly Move[] {
   const steps = moves[0]?.fault?.origin?.steps ?? [];
@@ -252,8 +254,8 @@ function roundWait(ms: number): number {
 }
 
 /**
- * Another node may lead in the next run. So a node is named by its role, if one role fits it in all
- * steps.
+ * Names a node by its role if one role fits it in all steps, because another node may lead in the
+ * next run.
  */
 function chooseRoles(
   { run, faults }: ScenarioGuess,
@@ -266,7 +268,7 @@ function chooseRoles(
   const hitsLeader = ({ leader, nodes }: PlayedFault) => leader !== null && nodes.includes(leader);
   const findRole = (node: NodeId): Target | undefined => {
     const hits = faults.filter(({ fault }) => listTargets(fault).flatMap(listNamed).includes(node));
-    // Each node moves once, whoever leads. And a list has no room for a role.
+    // Each node is upgraded once, whoever leads. And a list of nodes cannot contain a role.
     const needsNumber = hits.some(
       ({ fault }) =>
         fault.kind === 'upgrade-node' ||
@@ -274,7 +276,7 @@ function chooseRoles(
     );
     if (hits.length === 0 || needsNumber) return undefined;
     if (hits.every(({ leader }) => leader === node) && !inLoads.includes(node)) return 'leader';
-    // That name passes on to any later leader that a fault hits or elects.
+    // `old-leader` passes on to any later leader that a fault hits or elects.
     const keepsName = faults
       .slice(0, -1)
       .every(

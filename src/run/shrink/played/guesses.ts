@@ -1,6 +1,6 @@
 /**
- * Says which faults of a failed run are worth a try, the small guesses first. Only the tries
- * decide.
+ * Guesses which faults of a failed run are worth trying, smallest guesses first. Only trying a
+ * guess shows whether it is right.
  */
 import { NS_PER_MS } from '../../../base/time.ts';
 import { getFaultType, isKill, isStop } from '../../../nemesis/faults/list.ts';
@@ -11,31 +11,32 @@ import { findBackMs, findRestMs } from './replay.ts';
 /** Some faults of a run, in the order in which they began. */
 type Faults = readonly PlayedFault[];
 
-/** What may be enough for the failure of a run. */
+/** A subset of a run's faults that may be enough to cause its failure. */
 export interface ScenarioGuess {
   readonly run: RecordedRun;
   /** All faults before that failure. */
   readonly played: Faults;
   readonly faults: Faults;
   /**
-   * Whether clients do what they did during these faults. Otherwise they read and write as usual.
+   * Whether clients repeat what they did during these faults in the failed run. Otherwise they read
+   * and write as usual.
    */
   readonly hasOwnLoad: boolean;
-  /** Set if it is the round of a classic that has failed. It gets the first run for itself. */
+  /** Set if the guess is the failed round of a classic. It gets the first run to itself. */
   readonly isRound?: true;
 }
 
-/** So many faults at the end of a chain are tried alone and in pairs before the whole chain. */
+/** This many faults at the end of a chain are tried alone and in pairs before the whole chain. */
 const LAST_FAULTS = 4;
 /** No store recovers in less time. */
 const NEAR_MS = 1000;
-/** More clients have more under way at a fault, and see more of what it leaves. */
+/** More clients have more operations in flight during a fault, and see more of its effects. */
 const BUSY = { concurrency: 8, rate: 200 };
 
 /**
- * The guesses for a failure, in three lists of falling likelihood: its classic and the end of its
- * chain; the rest of that chain, and others that may have caused it; and earlier chains, the whole
- * run, and no fault. They may have duplicates.
+ * The guesses for a failure, in three lists of decreasing likelihood. First: the failed round of a
+ * classic and the end of the failed chain. Second: the rest of that chain, and other suspect
+ * chains. Third: earlier chains, the whole run, and no fault. The lists may contain duplicates.
  */
 export function listGuesses(
   run: RecordedRun,
@@ -70,7 +71,7 @@ export function listGuesses(
   ];
 }
 
-/** The faults of the round to which a run's failure is attributed, if it is one of a classic. */
+/** The faults of the round that a run's failure is attributed to, if it is a classic's round. */
 function findFailedRound(whole: ScenarioGuess): readonly ScenarioGuess[] {
   const round = whole.run.verdict.chains?.findLast(({ outcome }) => outcome === 'failed');
   if (round?.classic === undefined) return [];
@@ -82,8 +83,8 @@ function findFailedRound(whole: ScenarioGuess): readonly ScenarioGuess[] {
 }
 
 /**
- * A chain up to its first kill since all was well. A loss may show only many faults later, when the
- * store answers again.
+ * Cuts a chain after its first kill since `wellNs`, when the store was last correct. A loss may
+ * show only many faults later, when the store answers again.
  */
 function cutAtKill(faults: Faults, wellNs: number): Faults {
   const findKillMs = ({ fault, startMs, endMs }: PlayedFault) =>
@@ -95,8 +96,8 @@ function cutAtKill(faults: Faults, wellNs: number): Faults {
 }
 
 /**
- * The suspects since all was last known to be well. If a run has failed in a chain, a read-back
- * before that has most likely cleared all earlier ones.
+ * The suspect chains since the store was last known to be correct. If the run failed during a
+ * chain, an earlier read-back has most likely cleared all chains before that read-back.
  */
 function listRecentSuspects({ verdict }: RecordedRun, played: Faults, site: FailureSite) {
   const { chains = [], lastWellNs = site.sinceNs } = verdict;
@@ -125,8 +126,8 @@ export function listSuspects(
   const isLate = (chain: Faults) =>
     chain.some(({ fault, endMs }) => isStop(fault) && endMs >= sinceNs / NS_PER_MS);
   const guilty = chains.filter(stopsGuilty);
-  // The first stop since all was well had the best chance. But the node that has answered may only
-  // have passed the request on.
+  // The first stop since the store was last correct is the likeliest cause. But the node that
+  // answered may only have forwarded the request.
   const first = played.find((fault) => isLate([fault]));
   const suspects = new Set([
     guilty.find(isLate),
@@ -138,11 +139,11 @@ export function listSuspects(
 }
 
 /**
- * In a run with neither chains nor rounds, each stop stands for a chain, with the faults that
- * overlap or touch it.
+ * Groups faults into chains. In a run with neither chains nor rounds, each stop forms a chain
+ * together with the faults that overlap or touch it.
  */
 export function listChains(played: Faults): readonly Faults[] {
-  // The option `upgrade` moves the nodes of any run, also without these steps.
+  // The `upgrade` option upgrades the nodes of any run, even without these steps.
   const faults = played.filter(({ fault }) => fault.kind !== 'upgrade-node');
   const hasStops = faults.some(({ fault }) => isStop(fault));
   return faults.flatMap((fault) => {
@@ -174,8 +175,8 @@ export function listParts(guess: ScenarioGuess): readonly ScenarioGuess[] {
 }
 
 /**
- * A guess without each of its faults, crash points and tears in turn. If none of these fails, it is
- * minimal.
+ * The variants of a guess that each lack one fault, crash point or torn write. If none of them
+ * fails, the guess is minimal.
  */
 export function listNextSimpler(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const { faults } = guess;
@@ -188,7 +189,7 @@ export function listNextSimpler(guess: ScenarioGuess): readonly ScenarioGuess[] 
   return forms.map((some) => ({ ...guess, faults: some }));
 }
 
-/** How much a reader has to understand. A crash point or a tear counts for less than a fault. */
+/** The complexity of a guess for a reader. A crash point or torn write counts less than a fault. */
 export function measureSize({ faults }: ScenarioGuess): number {
   const details = faults.flatMap((fault) =>
     [dropPoint(fault), dropTear(fault)].filter((to) => to !== fault),
@@ -197,8 +198,8 @@ export function measureSize({ faults }: ScenarioGuess): number {
 }
 
 /**
- * Whether one cluster can have it only once: a second damage could take more copies than the store
- * can lose.
+ * Whether a guess can be played only once per cluster, because a second damage could destroy more
+ * copies than the store can afford to lose.
  */
 export function isOnce({ faults }: ScenarioGuess): boolean {
   return faults.some(({ fault }) => getFaultType(fault).drawing.schedule === 'last');
@@ -211,7 +212,7 @@ function listSingles(guess: ScenarioGuess): readonly ScenarioGuess[] {
     .map((fault) => ({ ...guess, faults: [fault], hasOwnLoad: false }));
 }
 
-/** The pairs in which the store has had no rest between the two faults, the last first. */
+/** The pairs of faults between which the store had no time to recover, the last pair first. */
 function listPairs(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const restMs = findRestMs(guess.run);
   const pairs = guess.faults.flatMap((second, at) =>

@@ -37,7 +37,7 @@ export interface RecordedRun {
 
 /** A fault as it happened. Times are in ms on the run's clock. */
 export interface PlayedFault {
-  /** Its position among the faults of its run. A simpler form of it keeps that. */
+  /** Its position among the faults of its run. A simplified form of the fault keeps the number. */
   readonly number: number;
   /** Aimed at the nodes that it hit. */
   readonly fault: FaultBody;
@@ -45,13 +45,13 @@ export interface PlayedFault {
   /** Who led when it began; null if that is not known. */
   readonly leader: NodeId | null;
   readonly startMs: number;
-  /** How much earlier it was asked for. Default: 0 */
+  /** How long before `startMs` the fault was requested. Default: 0 */
   readonly leadMs?: number;
   /** When its healing began, or when it struck. */
   readonly endMs: number;
-  /** How much of the time until then it took to inject. */
+  /** How much of the time from `startMs` to `endMs` the injection took. */
   readonly injectionMs: number;
-  /** How long it took after that until its nodes were back. */
+  /** The time from `endMs` until its nodes were back. */
   readonly healingMs: number;
   /**
    * Equal for faults that belong together: those of one chain, or of one round of a written
@@ -59,8 +59,8 @@ export interface PlayedFault {
    */
   readonly group?: string | undefined;
   /**
-   * Its step, among those of its group. Missing if these had fixed times, and did not follow each
-   * other.
+   * The fault's step, and all steps of its group. Missing if the steps had fixed times instead of
+   * following each other.
    */
   readonly origin?: { readonly step: Step; readonly steps: readonly Step[] } | undefined;
   /** What clients did during a stop and after it, if the scenario has steered them. */
@@ -70,7 +70,7 @@ export interface PlayedFault {
 type Unnumbered = Omit<PlayedFault, 'number'>;
 type Clients = readonly [during: ClientsAction, after: ClientsAction];
 
-/** A node waits at its point for a moment before the strike, so the trap must be there earlier. */
+/** A node waits briefly at its crash point before the strike, so the trap must be set earlier. */
 const TRAP_LEAD_MS = 500;
 /** How long it may take to set a trap. */
 const ARMING_MS = 200;
@@ -78,9 +78,9 @@ const ARMING_MS = 200;
 export const USUAL_CLIENTS: ClientsAction = { type: 'clients' };
 
 /**
- * The faults that had begun by some time, in order. An ambush at crash points counts as its
- * strikes, and a fault that was measured to do nothing is left out. A chain stays whole: its
- * failure may have cut a measurement short.
+ * The faults that had begun by `untilNs`, in order. An ambush at crash points is replaced by its
+ * strikes, and a fault that was measured to have no effect is left out. A chain stays whole,
+ * because its failure may have cut a measurement short.
  */
 export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly PlayedFault[] {
   const { config, scenario, verdict } = run;
@@ -136,8 +136,8 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
 }
 
 /**
- * A node that is isolated or paused again in the same way, before it was back, has had one longer
- * fault.
+ * Joins two faults into one longer fault if a node is isolated or paused again in the same way
+ * before it was back.
  */
 function joinAdjacent(faults: readonly Unnumbered[]): readonly Unnumbered[] {
   const joined: Unnumbered[] = [];
@@ -171,8 +171,8 @@ function readFault(
   const startNs = record.startNs ?? 0;
   const inForceNs = record.inForceNs ?? startNs;
   const healingNs = record.healingNs ?? record.endNs ?? run.verdict.ending.atNs;
-  // The store works on a request from its start, and a trap waits from then. Any other fault begins
-  // when it is in force.
+  // A request to the store or a trap takes effect from its start. Any other fault begins when it is
+  // in force.
   const beganNs = isRequest(planned) || record.point ? startNs : Math.min(inForceNs, untilNs);
   const isSplit = planned.kind === 'partition' && (planned.split ?? planned.groups) !== undefined;
   const isolates = isSplit && withoutMajority.length === 1 && cutClients === undefined;
@@ -189,7 +189,7 @@ function readFault(
         ...(hasTarget && getTarget(planned) !== 'all' && { target: aimAt(nodes) }),
         ...(record.point && { point: record.point }),
       };
-  // A run may end at its failure. Another one needs some time to spare, as its elections differ.
+  // A run may end at its failure. A replay needs some spare time, because its elections differ.
   const endNs =
     healingNs > untilNs ? untilNs + findTrueElectionMs(run.config) * NS_PER_MS : healingNs;
   return {
@@ -205,8 +205,8 @@ function readFault(
 }
 
 /**
- * @param isAimed whether it has waited for one point. Otherwise an earlier trap at that point might
- *   catch another call
+ * @param isAimed whether the ambush waited for one specific crash point. Otherwise a trap that is
+ *   set earlier at that point might catch another call
  */
 function readStrikes(
   { strikes = [], startNs: armedNs }: FaultRecord,
@@ -242,7 +242,7 @@ function readStrikes(
         healingMs: findTrueElectionMs(run.config),
       };
       const plain = dropPoint({ ...strike, nodes });
-      // A node has one trap, and the one for its recovery must be set before it starts.
+      // A node can have only one trap, and the trap for its recovery must be set before it starts.
       if (early[at + 1]?.isInRecovery) return plain;
       return nodes.length > 1 ? [strike, plain] : strike;
     },
@@ -250,7 +250,8 @@ function readStrikes(
 }
 
 /**
- * The crash or power cut of a strike, at its moment but at no particular point. Other faults stay.
+ * Turns a strike into a plain crash or power cut at the same moment, without a crash point. Other
+ * faults are returned unchanged.
  */
 export function dropPoint<F extends Unnumbered>(played: F): F {
   const { fault, nodes, endMs } = played;
@@ -260,14 +261,14 @@ export function dropPoint<F extends Unnumbered>(played: F): F {
   return { ...played, fault: plain, startMs: endMs, endMs: endMs + MIN_FAULT_MS };
 }
 
-/** The moves of a rollout have no steps. */
+/** The node upgrades of a rollout have no steps in the scenario. */
 function findMove({ kind, nodes }: FaultRecord): FaultBody | null {
   return kind === 'upgrade-node' ? { kind: 'upgrade-node', target: aimAt(nodes) } : null;
 }
 
 /**
- * Bare majorities have no steps. An outage needs their patience, so its scenarios keep them as they
- * are.
+ * Bare majorities have no steps in the scenario. An outage needs their long waits, so the scenarios
+ * for an outage keep the bare majorities unchanged.
  */
 function findMinority(
   { kind, nodes }: FaultRecord,

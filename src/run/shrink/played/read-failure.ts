@@ -10,7 +10,7 @@ import type { FailureSite, VerdictFile } from '../../records/results.ts';
 import { listPlayed, type RecordedRun } from './played.ts';
 import { replayOnce } from './replay.ts';
 
-/** A run with a violation, as its folder has it. */
+/** A run with a violation, as read from its folder. */
 export interface RecordedFailure extends RecordedRun {
   readonly verdict: VerdictFile;
   readonly sites: readonly FailureSite[];
@@ -38,8 +38,8 @@ export async function readFailure(folder: string): Promise<RecordedFailure> {
 }
 
 /**
- * What was played until a run failed. Null if its stored scenario says that as well, or the run is
- * older.
+ * The scenario that was played until a run failed. Null if the stored scenario already describes
+ * that, or if the run is from an older version.
  */
 export function readPlayedScenario(folder: string): Scenario | null {
   const verdict = readVerdictFile(folder);

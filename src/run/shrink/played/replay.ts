@@ -51,7 +51,7 @@ export interface SizedScenario extends Scenario {
   readonly run: NonNullable<Scenario['run']> & { readonly durationMs: number };
 }
 
-/** A scenario like that of a run, with other steps that need so much time. */
+/** Makes a scenario like the run's own, but with other steps, which need `faultsMs`. */
 export function makeScenario(
   steps: readonly Step[],
   { scenario, verdict }: RecordedRun,
@@ -67,8 +67,8 @@ export function makeScenario(
 }
 
 /**
- * A scenario refuses faults that need the same part of a node at once, so each ends before the
- * next.
+ * Ends each fault before the next fault that needs the same part of a node, because a scenario
+ * refuses such an overlap.
  */
 function separate(faults: readonly PlayedFault[]): readonly PlayedFault[] {
   return faults.flatMap((fault, at) => {
@@ -90,7 +90,7 @@ function areRivals(a: PlayedFault, b: PlayedFault): boolean {
   return takes !== null && takes === getFaultType(b.fault).takes;
 }
 
-/** Injects a fault for as long as it has lasted. */
+/** The action that injects a fault for as long as it lasted in the run. */
 export function toAction(
   { fault, startMs, endMs, injectionMs }: PlayedFault,
   id: string,
@@ -102,7 +102,7 @@ export function toAction(
     return { ...action, forMs: forMs + round(findRestMs(run)), until: 'reaction' };
   const endsByItself = fault.kind === 'replace-node' || fault.kind === 'upgrade-node';
   if (endsByItself || (fault.kind === 'own' && forMs <= 2 * GRAIN_MS)) return action;
-  // A transfer is over when it has worked, and gives up after its length.
+  // A transfer ends when it succeeds, and times out after `forMs`.
   return { ...action, forMs: fault.kind === 'transfer' ? findRestMs(run) : forMs };
 }
 
@@ -119,9 +119,9 @@ function listClientSteps(faults: readonly PlayedFault[]): readonly Step[] {
 }
 
 /**
- * Another node may lead in the next run. So the leader is named by its role. Other nodes keep their
- * names: they may differ from each other, and which one `follower` means changes whenever one is
- * down.
+ * Names the leader by its role, because another node may lead in the next run. Other nodes keep
+ * their names: they may differ from each other, and which node `follower` means changes whenever a
+ * node is down.
  */
 function aimByRoles(
   faults: readonly PlayedFault[],
@@ -139,13 +139,13 @@ function aimByRoles(
   });
 }
 
-/** A role may mean any node. So it is left out where two faults must not hit the same one. */
+/** A role may resolve to any node, so it is not used where two faults must hit different nodes. */
 function recast(
   fault: PlayedFault,
   all: readonly PlayedFault[],
   findRole: (node: NodeId) => Target | null,
 ): PlayedFault {
-  // Each node moves once, whoever leads.
+  // Each node is upgraded once, whoever leads.
   if (fault.fault.kind === 'upgrade-node') return fault;
   const { takes } = getFaultType(fault.fault);
   const isMeanwhile = ({ startMs, endMs }: PlayedFault) =>

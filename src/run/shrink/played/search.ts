@@ -9,25 +9,23 @@ import { MIN_ROUNDS, measureTryMs, playInTurn, repeatGuess } from './try-scenari
 
 /** How long the faults of a run last, at least and at most. */
 const FAULTS_MS = { least: 20_000, most: 160_000 };
-/**
- * So many failures would have come in the tries that a part gets, at the rate of the best guess.
- */
+/** A part gets as many tries as the best guess would need to fail this many times. */
 const EXPECTED_FAILURES = 3;
 /** The chance that a run of a guess has too few rounds to fail. */
 const MISS = 0.02;
-/** So many runs measure the rate of the result: the first if time is short. */
+/** How many runs measure the result's failure rate: `least` if time is short. */
 const RUNS = { least: 2, enough: 5 };
 /**
- * Chance decides whether data stay wrong, so a guess with milder failures gets so many runs to show
- * that.
+ * Whether data stay wrong is a matter of chance, so a guess with only milder failures gets this
+ * many runs to show lasting wrong data.
  */
 const MILD_RUNS = 3;
 /**
- * The first list of guesses has so much time to itself. In the long run, each list gets half as
- * much as the one before it.
+ * The first list of guesses gets this much time to itself. In the long run, each list gets half as
+ * much time as the list before it.
  */
 const HEAD_START_MS = 60_000;
-/** A guess that has caused another failure sits out so many turns. */
+/** A guess that has caused a different failure skips this many turns. */
 const SETBACK = 2;
 
 /** How one run of the search went. */
@@ -47,23 +45,23 @@ export interface AttemptResult {
   readonly costMs: number;
 }
 
-/** A guess, and how it has done. */
+/** A guess, and the results of trying it. */
 export class TriedGuess<T extends AttemptResult> {
   readonly guess: ScenarioGuess;
   readonly tryMs: number;
   /** The runs that had no other guess. */
   readonly runs: T[] = [];
-  /** How many of those have begun. */
+  /** How many such runs have begun. */
   begun = 0;
-  /** The tries without this failure, and those that are still going on. */
+  /** The number of tries that did not show this failure, and of tries still in progress. */
   passes = 0;
   pending = 0;
-  /** The position of its list, and how many turns it sits out. */
+  /** The index of the list that the guess is in, and how many turns the guess skips. */
   list = 0;
   delay = 0;
   /**
-   * How often it was blamed among other guesses, and whether a fresh cluster must still show if
-   * that was right.
+   * How often the guess was blamed in a run with other guesses, and whether a fresh cluster must
+   * still confirm that.
    */
   hits = 0;
   needsConfirmation = false;
@@ -79,12 +77,12 @@ export class TriedGuess<T extends AttemptResult> {
     this.isAlone = guess.faults.length === 0 || isOnce(guess);
   }
 
-  /** Those of its faults, in order. */
+  /** The kinds of its faults, in order. */
   get kinds(): readonly string[] {
     return this.guess.faults.map(({ fault }) => getKind(fault));
   }
 
-  /** Milder failures count once it has shown the failure itself, as they do in a night. */
+  /** Milder failures count once the guess has shown the original failure, as in a night. */
   get failed(): number {
     return this.count('same') === 0 ? 0 : this.count('same') + this.count('milder');
   }
@@ -95,14 +93,14 @@ export class TriedGuess<T extends AttemptResult> {
   }
 
   /**
-   * Its own scenario, with enough rounds to fail. The rate holds only if it has time for each
-   * failure that was counted.
+   * The scenario of this guess alone, with enough rounds to fail. The measured rate holds only if
+   * the scenario is long enough for each failure that was counted.
    */
   makeScenario(limitMs = Infinity): SizedScenario {
     const failures = this.runs.filter(({ outcome }) => outcome === 'same' || outcome === 'milder');
-    // It may have been lucky, so one more pass is assumed.
+    // The failures may have been luck, so one more pass is assumed.
     const rate = 1 / (this.triesPerFailure + 1 / Math.max(1, this.failed));
-    // A failure at the end has cost all rounds, and does not say which of them were needed.
+    // A failure at the end of a run comes after all rounds, and does not show which were needed.
     const wanted = this.#showsLate
       ? EXPECTED_FAILURES * (1 + this.passes / Math.max(1, this.hits + this.failed))
       : Math.log(MISS) / Math.log1p(-rate);
@@ -140,9 +138,10 @@ interface SearchOptions {
 }
 
 /**
- * Looks for the smallest guess that fails like a run which no seed repeats. Guesses take turns on
- * one cluster, and a hit counts once it has also failed alone on a fresh one. Then its parts take
- * turns. The search makes no runs itself, and has a result whenever it is stopped.
+ * Looks for the smallest guess that fails like a run which no seed reproduces. Guesses take turns
+ * on one cluster, and a blamed guess counts once it has also failed alone on a fresh cluster. Then
+ * its parts take turns. The search makes no runs itself, and can be stopped at any time with its
+ * result so far.
  */
 export class ShrinkSearch<T extends AttemptResult> {
   readonly #candidates = new Map<string, TriedGuess<T>>();
@@ -150,7 +149,7 @@ export class ShrinkSearch<T extends AttemptResult> {
   readonly #parts = new Map<TriedGuess<T>, readonly TriedGuess<T>[]>();
   readonly #showsLate: boolean;
   readonly #known: Readonly<Record<string, number>>;
-  /** The one that has most likely caused the latest failure among several guesses. */
+  /** The guess that most likely caused the latest failure in a run of several guesses. */
   #likeliest: TriedGuess<T> | undefined;
 
   /** @param lists as `listGuesses` returns them */
@@ -167,7 +166,7 @@ export class ShrinkSearch<T extends AttemptResult> {
     if (earlier) this.#find(earlier.guess).blame();
   }
 
-  /** Undefined as long as none has failed alone. */
+  /** The smallest guess that has failed alone. Undefined until one has. */
   get best(): TriedGuess<T> | undefined {
     return [...this.#candidates.values()]
       .filter(({ failed }) => failed > 0)
@@ -175,8 +174,8 @@ export class ShrinkSearch<T extends AttemptResult> {
   }
 
   /**
-   * Whether the best guess has had enough tries without each of its faults, and has not failed, not
-   * even more mildly.
+   * Whether the best guess has had enough tries without each of its faults, and none of those tries
+   * has failed, even with a milder failure.
    */
   get isMinimal(): boolean {
     const { best } = this;
@@ -191,8 +190,8 @@ export class ShrinkSearch<T extends AttemptResult> {
   }
 
   /**
-   * How often the parts of the best guess have passed, for a later search. Of several with one
-   * name, the least counts.
+   * How often the parts of the best guess have passed, for a later search. If several parts have
+   * the same name, the lowest count is kept.
    */
   get passes(): Readonly<Record<string, number>> {
     const parts = this.#listOpen().toSorted((a, b) => b.passes - a.passes);
@@ -200,7 +199,8 @@ export class ShrinkSearch<T extends AttemptResult> {
   }
 
   /**
-   * The next run, whose result belongs in `end`. Null if more runs would tell little.
+   * Returns the next run, whose result must be passed to `end`. Null if more runs would tell
+   * little.
    *
    * @param limitMs the length of a run that would take all the time that is left
    */
@@ -248,7 +248,7 @@ export class ShrinkSearch<T extends AttemptResult> {
       // The store has failed before the first guess.
       const calm = played.length === 0 && only ? [this.#find({ ...only.guess, faults: [] })] : [];
       const last = played.findLast(({ isSuspect }) => isSuspect)?.candidate;
-      // If nothing was checked in between, the first guess may have done it all.
+      // If nothing was checked in between, the first guess alone may be the cause.
       for (const candidate of new Set([...calm, killer, trial.isLate ? only : last]))
         candidate?.blame();
       this.#likeliest = blamed;
@@ -256,12 +256,12 @@ export class ShrinkSearch<T extends AttemptResult> {
       blamed.passes += 1;
       blamed.delay += SETBACK;
     } else if (trial.outcome !== 'passed' && cleared.length === 0) {
-      // Something keeps them from sharing a cluster.
+      // Something keeps these guesses from sharing a cluster.
       for (const candidate of candidates) candidate.isAlone = true;
     }
   }
 
-  /** A guess without faults may be blamed at any time. */
+  /** The guesses still worth trying. A guess without faults may be blamed at any time. */
   #listOpen(): readonly TriedGuess<T>[] {
     const { best } = this;
     const calm = [...this.#candidates.values()].filter(
@@ -275,11 +275,11 @@ export class ShrinkSearch<T extends AttemptResult> {
     return [...new Set([...calm, ...parts])].filter((candidate) => candidate !== best);
   }
 
-  /** Until a guess has failed, no number of passes rules one out. */
+  /** How many passes rule a guess out. No number is enough until some guess has failed. */
   #countNeeded({ guess }: TriedGuess<T>): number {
     const { best } = this;
     if (best === undefined) return Infinity;
-    // Each costs a cluster, and all other tries have had time without faults.
+    // Each try without faults costs a cluster, and all other tries include time without faults.
     if (guess.faults.length === 0) return 1;
     return Math.ceil((isOnce(guess) ? 1 : EXPECTED_FAILURES) * best.triesPerFailure);
   }
@@ -294,8 +294,8 @@ export class ShrinkSearch<T extends AttemptResult> {
   }
 
   /**
-   * The list that is furthest behind is next, and there the guess with the fewest tries. Half of
-   * the time is left for confirming a hit.
+   * Picks from the list that is furthest behind its share of time, and from that list the guess
+   * with the fewest tries. Half of the time is left for confirming a blamed guess.
    */
   #beginTurns(due: readonly TriedGuess<T>[], limitMs: number): ShrinkAttempt<T> | null {
     // A failure at the end of a run may come from any of its guesses. So such runs begin short, and
@@ -328,7 +328,7 @@ export class ShrinkSearch<T extends AttemptResult> {
       candidates.push(next);
     }
     const guesses = candidates.map(({ guess }) => guess);
-    // The last one must not be cut off.
+    // The last guess must not be cut off.
     const scenario = playInTurn(guesses, first.guess.run, faultsMs + first.tryMs);
     return { scenario, candidates, isAlone: false };
   }
@@ -346,8 +346,8 @@ export class ShrinkSearch<T extends AttemptResult> {
 }
 
 /**
- * The guess that has most likely caused the failure of a run. That is hardly one whose data were
- * read back before the next began.
+ * The guess that most likely caused the failure of a run. A guess whose data were read back before
+ * the next guess began is unlikely to be the cause.
  */
 export function findBlamed<T extends AttemptResult>(
   { candidates }: Pick<ShrinkAttempt<T>, 'candidates'>,

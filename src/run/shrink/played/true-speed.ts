@@ -1,4 +1,4 @@
-/** Plays faults of a run on a fast clock again, in true time. */
+/** Replays the faults of a run on a fast clock at normal speed. */
 
 import assert from 'node:assert/strict';
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
@@ -9,7 +9,7 @@ import { listPlayed, type RecordedRun } from './played.ts';
 import type { SizedScenario } from './replay.ts';
 import { repeatGuess } from './try-scenarios.ts';
 
-/** A few faults are repeated for so long. */
+/** A short list of faults is repeated for this long. */
 const FAULTS_MS = 40_000;
 
 /** Each fault lasts as long on the nodes' clocks as it did in the run. */
@@ -21,8 +21,9 @@ export function replayAtTrueSpeed(guess: ScenarioGuess): SizedScenario {
 }
 
 /**
- * A scenario that may show an outage or an exit at true speed. All faults would take too long, so
- * it has the likeliest chain, and as many around it as fit into the length of the run.
+ * A scenario that may reproduce an outage or an exit at normal speed. Replaying all faults would
+ * take too long, so it has the likeliest chain, and as many chains around it as fit into the run's
+ * duration.
  */
 export function planConfirmation(run: RecordedRun, site: FailureSite): Scenario {
   const played = listPlayed(run, site.atNs);

@@ -7,11 +7,11 @@ import { isOnce, type ScenarioGuess } from './guesses.ts';
 import type { RecordedRun } from './played.ts';
 import { findRestMs, makeScenario, type SizedScenario } from './replay.ts';
 
-/** A store that does not recover gets its next round anyway. */
+/** The next round starts after this time even if the store has not recovered. */
 const MAX_RECOVERY_MS = 10_000;
-/** A round that is cut off does not count, so a single one gets time to spare. */
+/** A round that is cut off does not count, so a scenario with a single round gets spare time. */
 export const MIN_ROUNDS = 1.5;
-/** One try without any fault lasts so long. */
+/** The length of one try without any fault. */
 const CALM_MS = 5000;
 
 /** About how long one try of a guess takes, with the store's recovery and the read-back. */
@@ -24,7 +24,7 @@ export function measureTryMs(guess: ScenarioGuess): number {
 /**
  * The scenario of a guess, in which each round is one try.
  *
- * @param faultsMs for how long it goes on, if that is more than one round
+ * @param faultsMs how long the faults last, if that is more than one round
  */
 export function repeatGuess(guess: ScenarioGuess, faultsMs: number): SizedScenario {
   const { run } = guess;
