@@ -1,4 +1,4 @@
-/** An error loses its class on the way from a thread, but the class decides the exit code. */
+/** An error loses its class when it is sent from a thread, but the class decides the exit code. */
 import { HarnessError, ProgramError, UsageError } from '../../base/errors.ts';
 
 /** A subclass comes before its base class. */

@@ -1,7 +1,7 @@
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { startWorkers, type Workers } from './simulator-pool.ts';
 
-/** One integer in memory that threads share. It is not zero once their runs should end. */
+/** One integer in shared memory. It becomes non-zero when the threads' runs should end. */
 export type StopFlag = Int32Array;
 
 export function toStopSignal(flag: StopFlag): StopSignal {
@@ -21,19 +21,19 @@ interface SeriesRequest<Result> {
   readonly run: (seed: number, stop: StopFlag, workers: Workers | null) => Promise<Result>;
   /** Called with the number of runs that have ended, whenever the series waits for another one. */
   readonly onProgress: (ended: number) => void;
-  /** Removes what a run has left, if the loop ended before it came to that seed. */
+  /** Removes what a run has left behind, if the loop ended before it reached that seed. */
   readonly discard?: (result: Result) => void;
 }
 
 /**
- * Runs consecutive seeds side by side. A loop over it gets their results and errors in the order of
- * the seeds, so it cannot tell how many jobs there are. No run starts while the loop's body works.
- * However the loop ends, all runs and threads have ended by then.
+ * Runs consecutive seeds in parallel. A loop over the series gets their results and errors in seed
+ * order, whatever the number of jobs. No run starts while the loop's body is executing. However the
+ * loop ends, all runs and threads have ended by then.
  */
 export class Series<Result> {
   readonly #request: SeriesRequest<Result>;
   readonly #flag: StopFlag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  /** The runs that have started and that the loop has not got yet, in the order of their seeds. */
+  /** The runs that have started but were not yet yielded to the loop, in seed order. */
   readonly #queue: Promise<Result>[] = [];
   readonly #running = new Set<Promise<Result>>();
   #started = 0;

@@ -55,7 +55,7 @@ export class SimulatorPool {
   }
 }
 
-/** What is used of `Tinypool`, whose own types compile only with those of the DOM. */
+/** The used part of `Tinypool`, whose own types compile only with the DOM types. */
 export interface Workers {
   /** Calls the function of this name in `src/worker.ts`. Rejects if `signal` aborts it. */
   run<Result>(task: object, options: { name: string; signal?: AbortSignal }): Promise<Result>;
