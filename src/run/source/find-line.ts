@@ -19,15 +19,15 @@ const AFTERMATH_NS = NS_PER_S;
 /** A replay goes on to a later culprit only if that follows within this time. */
 const MAX_TRACED_NS = 20 * NS_PER_S;
 
-/** What a failed run has left. */
+/** The records of a failed run. */
 export interface FailedRecords extends Pick<RunRecords, 'history' | 'observations'> {
   readonly verdict: VerdictFile;
 }
 
 /**
- * Replays a failed run, and writes into its folder the line behind its violation, and the lines
- * that sent the messages around it. Does nothing if the system cannot tell such lines. Never
- * throws, because no verdict depends on it.
+ * Replays a failed run, and saves in its folder the source line behind its violation, and the lines
+ * that sent the messages around it. Does nothing if the system cannot identify source lines. Never
+ * throws, because no verdict depends on the result.
  */
 export async function saveSourceLines(
   plan: PlannedRun,
@@ -55,7 +55,7 @@ export async function saveSourceLines(
       if (found.line !== null) return writeJson(join(folder, SOURCE_FILE), found.line);
     }
   } catch {
-    // The page then has no such lines.
+    // The report then shows no source lines.
   }
 }
 
@@ -68,7 +68,7 @@ function findLastNs({ observations }: FailedRecords, culprits: readonly Culprit[
   return times.findLast((atNs) => atNs <= firstNs + MAX_TRACED_NS) ?? firstNs;
 }
 
-/** What a violation can be blamed on, earliest first: that is closest to the mistake. */
+/** What a violation can be blamed on, earliest first, because that is closest to the mistake. */
 export function listCulprits({ verdict, observations }: FailedRecords): readonly Culprit[] {
   if (verdict.verdict !== 'violation') return [];
   const startNs = findLast(observations, 'start')?.traceNs ?? 0;
@@ -93,8 +93,8 @@ export function listCulprits({ verdict, observations }: FailedRecords): readonly
 
 function findWrongAnswerNs({ check, findings = [], story = [] }: VerdictFile): number | undefined {
   const isWrong = findings.some(({ kind }) => WRONG_ANSWER_KINDS.some((other) => other === kind));
-  const told = isWrong ? story.findLast((line) => line.isWrong === true) : undefined;
-  return check?.counterexamples[0]?.atNs ?? told?.atNs;
+  const wrongLine = isWrong ? story.findLast((line) => line.isWrong === true) : undefined;
+  return check?.counterexamples[0]?.atNs ?? wrongLine?.atNs;
 }
 
 /** Repeats a run in memory until shortly after its culprit, or after `lastNs` if that is later. */
