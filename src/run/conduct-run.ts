@@ -21,7 +21,7 @@ export interface RunOutput<Result> extends RecordKeeping {
 
 /**
  * One whole run, in any runtime. Each phase resolves when it has ended, and ends at once after a
- * stop. If one fails, the records say so, and are still checked.
+ * stop. If a phase fails, the error is recorded and the records are still checked.
  */
 export async function conductRun<Result>(
   orders: RunOrders,

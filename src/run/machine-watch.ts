@@ -7,17 +7,17 @@ export interface MachineRecord {
   readonly longestDelayMs: number;
   /** Processes that were running or waiting, for each core, in the last minute. */
   readonly loadPerCore: number;
-  /** The sum of its long waits in the last minutes. Missing in runs of older versions. */
+  /** The sum of splitbrain's long delays in the last minutes. Missing in runs of older versions. */
   readonly lostMs?: number;
 }
 
 const MAX_DELAY_MS = 500;
 const MAX_LOAD = 1;
-/** The shortest deadline of a run. If the machine took less, a longer wait has made up for it. */
+/** The shortest deadline of a run. If less time was lost, the extended wait has made up for it. */
 const MAX_LOST_MS = 10_000;
-/** A wait that ends in a finding began within this time. */
+/** Any wait that ends in a finding began at most this long ago. */
 const RECENT_MS = 180_000;
-/** On a busy machine, a store gets so many times as long for what it must do by a deadline. */
+/** On a busy machine, the store's deadlines are multiplied by this factor. */
 export const BUSY_WAITS = 3;
 
 /** Notes when a run had to wait for a processor, so that the store is not blamed for that time. */

@@ -1,4 +1,4 @@
-/** What a caller asks of one run, and what it hears from it. */
+/** What a caller asks of one run, and what the run reports back. */
 
 import { OWN_WORKLOAD, type OwnOperations } from '../../workloads/own/own-operations.ts';
 import type { Ability, Cluster, ClusterConfig, System } from '../contract/system.ts';
@@ -41,15 +41,18 @@ export interface RunOrders {
    * @internal
    */
   readonly windsDown?: boolean | undefined;
-  /** The symptoms of exits that end no run, because its night has seen them already. @internal */
+  /**
+   * Symptoms of exits that do not end the run, because its night has already seen them.
+   * @internal
+   */
   readonly knownExits?: readonly Symptom[] | undefined;
   /**
-   * Called when the scenario has gained a chain, or lost faults that the cluster lacks.
+   * Called when the scenario has gained a chain, or lost faults that the cluster does not support.
    * @internal
    */
   readonly onScenario?: (scenario: Scenario) => void;
   /**
-   * Makes a second cluster like the run's, on which a doubt about a fast clock can be settled.
+   * Makes a second cluster like the run's, to test whether a fast clock caused a stall.
    * @internal
    */
   readonly makeSpareCluster?: () => Cluster;

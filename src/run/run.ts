@@ -35,7 +35,7 @@ import { RUN_FORMAT, type RunFile, type VerdictFile } from './records/results.ts
 import { writeVerdict } from './records/run-records.ts';
 import { saveSourceLines } from './source/find-line.ts';
 
-/** In a run's folder, for the files of its second cluster. */
+/** The subfolder of a run's folder for the files of its spare cluster. */
 const DATE_TRIAL = 'date-trial';
 
 /** Everything that `executeRun` needs. */
@@ -51,7 +51,7 @@ export interface RunRequest extends RunOrders {
   /** Saved in `run.json`, so that later commands can test the same store. @internal */
   readonly store?: StoreChoice;
   readonly startedAt: Date;
-  /** Writes the report into a folder that has its verdict. Default: the run gets none @internal */
+  /** Writes the report into a folder that has its verdict. Default: no report @internal */
   readonly writePage?: (folder: string) => Promise<unknown>;
   /** Called with the cluster before it starts, so that it can be removed in an emergency. */
   readonly onCluster?: (cluster: Cluster) => void;
@@ -90,11 +90,11 @@ export function requireStarted({ refusal, ...outcome }: RunAttempt): RunOutcome 
   const refused = describeOutside(
     (outcome.verdict.outside ?? []).filter((connection) => connection.refusal),
   );
-  // Not at its end, for the same reason as below.
+  // Prepended, not appended, for the same reason as below.
   if (refused.length > 0) refusal.message = `${refused.join('; ')}. ${refusal.message}`;
   const logs = describeLogs(outcome.folder);
   if (logs === null) rmSync(outcome.folder, { recursive: true, force: true });
-  // Not at its end, where a command to copy or a node's log may be.
+  // Prepended, because the message may end with a command to copy or with a node's log.
   else refusal.message = `the run did not start (${logs}): ${refusal.message}`;
   throw refusal;
 }
@@ -131,7 +131,7 @@ export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
 
 /** One execution of a plan. */
 interface PlannedAttempt extends RunAttempt {
-  /** The plan that must take its place; null if its verdict stands. */
+  /** The plan that must replace this attempt; null if the attempt's verdict stands. */
   readonly followUp: PlannedRun | null;
 }
 
