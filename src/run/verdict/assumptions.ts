@@ -16,7 +16,9 @@ import { takesDown } from './restarts.ts';
 import { listDiskAssumptions } from './uncut-files.ts';
 
 const MAX_FILES = 3;
-/** A lease that began under drift may outlast it, by fewer election timeouts than this. */
+/**
+ * A lease that began during clock drift outlasts the drift by fewer election timeouts than this.
+ */
 const LEASE_ELECTIONS = 3;
 const CATCHING_UP = 'Nodes that serve reads must catch up with each other in that time.';
 const MORE_TIME = "If yours need longer, raise 'timeouts.operation' in splitbrain.yaml.";
@@ -25,7 +27,7 @@ const NO_SIDE_CHANNEL =
 const ANY_MAJORITY =
   "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'quorum: other' to splitbrain.yaml.";
 
-/** All that a verdict rests on and its run could not test. Each is a sentence. */
+/** Lists the assumptions behind a verdict that its run could not test, each as a sentence. */
 export function gatherAssumptions(
   records: RunRecords,
   { facts, contradiction, workload }: GatheredFacts,
@@ -48,7 +50,7 @@ export function gatherAssumptions(
   );
 }
 
-/** What a violation rests on, if a correct store may differ in it. Each is a sentence. */
+/** The assumptions behind a violation that a correct store may not meet, each as a sentence. */
 function listAssumptions(
   {
     check,
@@ -141,7 +143,7 @@ function describeBlindRounds({ observations }: RunRecords): readonly string[] {
   );
 }
 
-/** What a run has made of several leaders before its first fault. */
+/** Explains that the run assumed shards, because it saw several leaders before its first fault. */
 function describeShards(leaders: readonly number[], { system }: RunConfig): string {
   const names = endpointNames(leaders, system.nodeNames);
   return `The store has shards, because ${names} all led at the start. So no fault had to be followed by a new leader.`;

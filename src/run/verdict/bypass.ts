@@ -6,10 +6,10 @@ import type { Finding } from '../findings/finding.ts';
 const MIN_REQUESTS_PER_WRITE = 0.5;
 
 /**
- * Finds out whether the operations went past the links between clients and nodes. A driver may
- * still ask the nodes where to go, so some requests on the links prove nothing.
+ * Finds out whether the operations bypassed the links between clients and nodes. A driver may still
+ * ask the nodes where to connect, so a few requests on the links prove nothing.
  *
- * @param reads the operations that a client may answer from a cache. Null if that may be any
+ * @param reads the operations that a client may answer from a cache. Null if it may cache any
  */
 export function findBypass(
   history: readonly HistoryEvent[],
@@ -26,7 +26,7 @@ export function findBypass(
   return { kind: 'links bypassed', operations, requests, otherAddresses };
 }
 
-/** Concurrent writes can share a request. One that began after another had ended needs its own. */
+/** Concurrent writes can share a request, but a write that began after another ended cannot. */
 function countSuccessiveWrites(history: readonly HistoryEvent[], reads: readonly string[]): number {
   const begun = new Set<HistoryEvent['process']>();
   let count = 0;

@@ -32,7 +32,7 @@ export interface HistoryCheckOptions
   readonly checked?: Result;
 }
 
-/** What the checker made of a run's history. */
+/** The result of checking a run's history. */
 interface CheckedRun {
   /** Every violation. Null if the history is empty or was refused. */
   readonly check: CheckSummary | null;
@@ -66,8 +66,8 @@ export function checkHistory(
     const { result } = criterion.check((guarantee ? pairLeniently : paired)(history), options);
     const summary = summarize(result);
     if (guarantee === undefined) return { check: leadWithPlainValues(summary, history) };
-    // A workload has its own words for its guarantee, and counts only the answers. One pass over
-    // the history takes no time worth storing.
+    // A workload describes its guarantee in its own words, and counts only answered operations. The
+    // check is a single pass over the history, so its duration is not worth storing.
     const operations = result.results.reduce((sum, { answered }) => sum + answered, 0);
     return { check: { ...summary, guarantee: guarantee.describe, operations, durationMs: 0 } };
   } catch (error) {
@@ -90,9 +90,9 @@ export function checkHistory(
 }
 
 /**
- * Workloads write awkward values on purpose, and these hide a violation that does not depend on
- * them. So the earliest equal violation with the fewest odd values comes first, preferably one with
- * the same operations.
+ * Workloads write awkward values on purpose, which obscure a violation that does not depend on
+ * them. So this moves the earliest equivalent violation with the fewest odd values to the front,
+ * preferring one with the same operations.
  */
 function leadWithPlainValues(check: CheckSummary, history: readonly HistoryEvent[]): CheckSummary {
   const { counterexamples } = check;
@@ -130,7 +130,8 @@ function leadWithPlainValues(check: CheckSummary, history: readonly HistoryEvent
 }
 
 /**
- * Null, a counting number, a short word, or a short list of those, such as the two values of a cas.
+ * A plain value is null, a small non-negative integer, a short word, or a short list of those, such
+ * as the two values of a cas.
  */
 function isPlain(value: Json | undefined): boolean {
   if (typeof value === 'string') return /^[a-z][\w.-]{0,11}$/i.test(value);

@@ -38,7 +38,7 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   return { ...withChains, ...showRounds(records, withChains, reads) };
 }
 
-/** Lets each feature add its part. Their order is the order of the keys in `verdict.json`. */
+/** Lets each feature add its part. The order of the parts is the key order in `verdict.json`. */
 function assembleVerdict(
   records: RunRecords,
   gathered: GatheredFacts,

@@ -20,7 +20,7 @@ export interface Convergence {
   readonly hasLaggards?: true;
   readonly detail: string;
   readonly disagreement?: Disagreement;
-  /** Set if no node answered a read for so long after the final transfers of leadership. */
+  /** Set if no node answered a read for `lastedMs` after the final transfers of leadership. */
   readonly stuck?: { readonly lastedMs: number; readonly errors: string };
   /** Set if a node answered no read for a whole wait, although it had served in the same role. */
   readonly unrecovered?: UnrecoveredNode | undefined;
@@ -30,13 +30,13 @@ export interface Convergence {
 export interface UnrecoveredNode {
   readonly node: NodeId;
   readonly lastedMs: number;
-  /** The last one. */
+  /** The node's last error. */
   readonly error: string | undefined;
 }
 
 /** Nodes kept giving different answers to the final reads. */
 export interface Disagreement {
-  /** For how many keys, and the first of them. */
+  /** How many keys the nodes disagree about. `key` is the first of them. */
   readonly keys: number;
   readonly key: string;
   /**
@@ -50,11 +50,11 @@ export interface Disagreement {
   readonly lastedMs: number;
 }
 
-/** What came of reading each key through any node. */
+/** The result of reading each key through any node. */
 export interface FinalReads {
-  /** Those for which the store gave no answer. */
+  /** How many keys the store gave no answer for. */
   readonly unreadKeys: number;
-  /** Those that it answered only after all clients but one had stopped. Default: none */
+  /** How many keys it answered only after all clients but one had stopped. Default: none */
   readonly delayedKeys?: number;
   /** Set if time ran out while answers still came: how many of the keys were read. */
   readonly late?: { readonly read: number; readonly keys: number };
@@ -65,10 +65,10 @@ interface ConvergenceWait {
   readonly cluster: Cluster;
   /** On the cluster's clock. Default: now */
   readonly sinceNs?: number;
-  /** It counts from that moment, or from the last progress of a node that catches up. */
+  /** Counts from `sinceNs`, or from the last progress of a node that is catching up. */
   readonly patienceMs: number;
   readonly progress?: Pick<CatchUps, 'note' | 'countFrom'> | undefined;
-  /** As in `ReadOptions`. Such a wait ends after one look. */
+  /** As in `ReadOptions`. A hurried wait ends after one poll. */
   readonly isHurried?: (() => boolean) | undefined;
   readonly stop: StopSignal;
   readonly names?: NodeNames;

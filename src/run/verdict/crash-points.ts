@@ -21,7 +21,7 @@ export function summarizeCrashPoints(
   };
 }
 
-/** Each client waits for its answer, so one sync can cover at most one write of each. */
+/** Each client waits for its answer, so one sync can cover at most one write per client. */
 function findFewSyncs(
   { run: { config }, observations }: RunRecords,
   phases: readonly PhaseRecord[],

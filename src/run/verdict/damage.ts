@@ -7,11 +7,13 @@ import type { DamagePart } from '../records/verdict-parts/faults.ts';
 
 /** What became of the node whose files were damaged. */
 export interface VictimRecord {
-  /** How it last ended by itself, with its last words. Null if it never did. */
+  /** How the node last exited by itself, with its last log message. Null if it never did. */
   readonly exit: string | null;
   /** Whether it answered the final reads, or had applied as much as the others. */
   readonly hasServed: boolean;
-  /** Whether its own copy was seen: its state, or its answers as the leader. Default: it was not */
+  /**
+   * Whether its own data was observed, in its state or its answers as the leader. Default: false
+   */
   readonly isOwnCopy?: boolean;
 }
 
@@ -26,7 +28,8 @@ export function findDamage(faults: readonly FaultRecord[]): TraceContext['damage
 }
 
 /**
- * Adds to the last damage what its victim made of it. A refusal shows that the node has read it.
+ * Adds the victim's reaction to the last damage fault. If the node refused to run, it must have
+ * read the damaged data, so the fault had an effect.
  *
  * @param isRight whether the answers of the run were right
  */
@@ -80,7 +83,7 @@ function describeVictim({ exit, hasServed, isOwnCopy }: VictimRecord, isRight: b
   return `${how}${exit === null ? '' : `, after it had first stopped: ${exit}`}${doubt}`;
 }
 
-/** @param victim the outcome that `explainDamage` has worded */
+/** @param victim the outcome, as `explainDamage` describes it */
 export function summarizeDamage(victim: string | null): DamagePart {
   return victim !== null ? { victim } : {};
 }

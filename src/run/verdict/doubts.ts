@@ -65,8 +65,8 @@ interface WeighedFindings {
 }
 
 /**
- * A stall that has a possible cause and has ended is in neither list, because its end has settled
- * the doubt.
+ * A stall that has a possible cause but has ended is in neither list, because the recovery has
+ * settled the doubt.
  */
 export function weighFindings(
   findings: readonly Finding[],
@@ -81,10 +81,10 @@ export function weighFindings(
     const hasEnded = finding.kind === OUTAGE && finding.hasEnded;
     const cause = findCause<Doubt>(findHarm(finding), {
       ...circumstances,
-      // It may have ended because the clock returned to normal.
+      // The outage may have ended only because the clock returned to normal speed.
       ...(hasEnded && { 'fast clock': speed !== undefined }),
-      // An exit was judged with the faults at its own moment, and its restart is no sign of another
-      // fault.
+      // An exit was already judged against the faults in force at its time, and the restart that
+      // follows it is no sign of an unseen fault.
       ...('end' in finding && { 'unseen faults': false }),
     });
     const why = cause?.why ?? (mayBeLate(finding, machine) && 'busy machine');
@@ -94,7 +94,7 @@ export function weighFindings(
   return { violations, doubts };
 }
 
-/** Whether a finding rests on a deadline that the machine may have made a correct store miss. */
+/** Whether a finding depends on a deadline that a correct store may miss on a loaded machine. */
 function mayBeLate(finding: Finding, machine: MachineRecord | undefined): boolean {
   switch (finding.kind) {
     case 'counterexample':
@@ -106,7 +106,7 @@ function mayBeLate(finding: Finding, machine: MachineRecord | undefined): boolea
       return wasStarved(machine);
     case FAILED_RESTART:
     case UNEXPECTED_EXIT:
-      // Only the store knows its own deadlines, so no longer wait can make up for them.
+      // Only the store knows its own deadlines, so waiting longer cannot compensate for the load.
       return finding.end.hasExited
         ? findHarm(finding) === 'stall' && TIMEOUT.test(finding.end.what) && wasBusy(machine)
         : wasStarved(machine);

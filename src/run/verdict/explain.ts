@@ -49,13 +49,13 @@ export interface CheckedAnswers {
   readonly knowsWrites: boolean;
 }
 
-/** The answers that contradict each other, and those that may be their cause. */
+/** The answers that contradict each other, and the answers that may have caused that. */
 export interface Contradiction extends CheckedAnswers {
   readonly answers: readonly HistoryEvent[];
   readonly violatedNs: number | undefined;
   /** A write that a node acknowledged while it was cut off. */
   readonly alone: HistoryEvent | null;
-  /** Set if an operation that failed for certain seems to have happened. */
+  /** Set if an operation that definitely failed seems to have taken effect. */
   readonly onError: Advice | null;
   readonly staleRead: TracedWrongRead | null;
 }
@@ -75,7 +75,7 @@ export function findContradiction(
 ): Contradiction {
   const { run, history } = records;
   const { check, misordered, reads, knowsWrites } = checked;
-  // The cycle is the story of transactions.
+  // For transactions, the dependency cycle explains the violation, so no answers are listed.
   const answers =
     (check?.consistency ?? run.config.consistency)
       ? []
@@ -90,9 +90,9 @@ export function findContradiction(
 }
 
 /**
- * Tells what led to a violation, and guesses its cause. No verdict depends on this.
+ * Explains what led to a violation, and guesses its cause. No verdict depends on this.
  *
- * @param traced what the nodes' traces tell
+ * @param traced the explanation from the nodes' traces
  */
 export function explain(
   records: RunRecords,
@@ -182,7 +182,7 @@ function adviseOnRepeat(repeat: RepeatedRequest | undefined): Advice | null {
     : cite('executed twice', ONCE_RULE, look, { deliveredNs: repeat.atNs });
 }
 
-/** Words an answer as the user's own model does. */
+/** Returns a function that describes an answer in the words of the user's own model. */
 function makeAnswerWording(
   { history, ownOperations }: RunRecords,
   check: CheckSummary | null,

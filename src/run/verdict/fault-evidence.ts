@@ -10,7 +10,7 @@ import type { NodeId } from '../../contract/system.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { DisprovedFault } from '../findings/finding.ts';
 
-/** What the clients of a run did, as far as it shows what a fault has done. */
+/** The clients' records, which serve as evidence of what a fault has done. */
 export interface ClientRecords {
   readonly history: readonly HistoryEvent[];
   readonly reads: readonly string[];
@@ -23,12 +23,13 @@ export interface ClientRecords {
 /** A write, or another operation that may change something. */
 type Write = EventPair;
 
-/** Reads that a client may answer with messages that it has fetched ahead. */
+/** Reads that a client may answer from prefetched messages. */
 const PREFETCHED = new Set(['dequeue', 'drain', 'poll']);
 
 /**
  * Compares what was measured at the nodes with what clients saw. An operation that succeeded across
- * a cut disproves the fault. A store that took no write after it had lost its leader stood still.
+ * a cut disproves the fault. If the store accepted no write after losing its leader, the fault
+ * caused a standstill.
  */
 export function compareWithHistory(
   measured: readonly FaultRecord[],
@@ -60,8 +61,8 @@ function isRead({ f, value = null }: HistoryEvent, { reads }: ClientRecords): bo
 }
 
 /**
- * The successful operations that needed the store. A read that repeats what its client last read or
- * wrote for that key is none of them: it may come from a cache.
+ * The successful operations that needed the store. A read that returns what its client last read or
+ * wrote for that key is excluded, because it may come from a cache.
  */
 function listRemoteOperations(
   operations: readonly EventPair[],
@@ -81,8 +82,8 @@ function listRemoteOperations(
 }
 
 /**
- * Whether an operation began and ended while its client could not reach its node. A driver names no
- * node, so it must have been cut off from all.
+ * Whether an operation began and ended while its client could not reach its node. A driver records
+ * no node, so it must have been cut off from all nodes.
  */
 function hasCrossed(
   { call, answer }: EventPair,
@@ -97,7 +98,8 @@ function hasCrossed(
 }
 
 /**
- * How long a fault was in force if writes waited in vain all that time, and no other fault was why.
+ * How long writes went unanswered during a fault after which no node took over, in ns. Null if the
+ * store served writes meanwhile, or if another fault may be the cause.
  */
 function measureStandstill(
   fault: FaultRecord,

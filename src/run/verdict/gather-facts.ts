@@ -116,7 +116,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     failure: end?.failure ?? checked.refusal ?? null,
     phases,
     hasReads,
-    // The check during the run says nothing about a check for something else.
+    // The check during the run cannot be compared with a different check that the user chose.
     stream: options.checked === undefined ? (end?.stream ?? null) : null,
     invariants: traces.invariants,
     convergence,
@@ -127,7 +127,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   return { facts, workload, contradiction, traces, logged, restarts, victim, isMistake };
 }
 
-/** Corrects the recorded effects of faults by the history, the disks and the failed restarts. */
+/** Corrects the recorded effects of faults, using the history, the disks and failed restarts. */
 function measureFaults(
   { run, history, observations }: RunRecords,
   reads: readonly string[],
@@ -208,7 +208,7 @@ function gatherServiceFacts(
   };
 }
 
-/** What happened to the nodes, although no fault asked for it. */
+/** What happened to the nodes that no fault was meant to cause. */
 function gatherNodeFacts(
   { observations }: RunRecords,
   logged: ScannedLogs,
@@ -266,8 +266,8 @@ function gatherFaultFacts(
 }
 
 /**
- * A classic is played as written until a round happens. Later rounds vary it with other kinds of
- * fault, and one of these that has no effect spoils only its own round.
+ * A classic is played as written until one round succeeds. Later rounds vary it with other kinds of
+ * fault, and if such a fault has no effect, only its own round is spoiled.
  */
 function omitVariations(
   faults: readonly FaultRecord[],
@@ -279,7 +279,7 @@ function omitVariations(
   return faults.filter(({ startNs }) => startNs !== null && startNs < variedNs);
 }
 
-/** Adds the check of the log positions in answers, where those must follow real time. */
+/** Also checks the log indices in answers, if the store promises that they follow real time. */
 function checkAnswers(
   { run, history }: RunRecords,
   { guarantee, reads }: WorkloadTraits,
@@ -321,7 +321,7 @@ interface ReadTraces extends RunExplanation {
   readonly stall?: StallActivity | undefined;
 }
 
-/** Checks the store's invariants. They are null if the traces have no events. */
+/** Checks the store's invariants. `invariants` is null if the traces have no events. */
 function readTraces(
   { run, history, observations, checkTraces }: RunRecords,
   faults: readonly FaultRecord[],
@@ -377,7 +377,7 @@ function readTraces(
 
 /**
  * The final reads of a store that may lag are repeated until its nodes have caught up. If the run
- * was cut off meanwhile, their last answers prove no loss.
+ * ended early, those reads are dropped, because their last answers do not prove a loss.
  */
 function omitCutReads(
   records: RunRecords,

@@ -90,9 +90,9 @@ function findCulprit(
   { verdict, faults }: VerdictFile,
   trouble: FailureSite | undefined,
 ): ChainSpan | undefined {
-  // A doubt may be dismissed, and a failure without a time may come from any chain.
+  // Blame no chain for a doubt, which may be dismissed, or for a failure with an unknown start.
   if (verdict !== 'violation' || trouble === undefined || trouble.sinceNs === 0) return undefined;
-  // Only a kill makes a node forget.
+  // Kills are the prime suspects, because only a kill makes a node lose state.
   const kills = faults.filter(
     (fault) =>
       isKill(fault) && fault.hadEffect !== false && (fault.endNs ?? Infinity) >= trouble.sinceNs,
@@ -102,7 +102,7 @@ function findCulprit(
   return suspects.find(hasKill) ?? suspects.at(-1);
 }
 
-/** A run that has played nothing but one classic has failed in that classic, whenever it did. */
+/** If a run has played only one classic, its last round is blamed, whenever the run failed. */
 function findLastRound(
   spans: readonly ChainSpan[],
   { verdict }: VerdictFile,
@@ -128,13 +128,14 @@ function judgeChain(
   const { verdict, culprit, givenUpNs } = evidence;
   const { endNs } = span.chain;
   if (span === culprit) return { outcome: 'failed', why: verdict.summary.split('\n')[0] };
-  // A known exit lets its run go on, but it is still a bug.
+  // An exit that the night already knows does not end the run, but it is still a bug.
   const exit = verdict.lives?.find(
     ({ judgement, atNs }) =>
       judgement?.kind === 'excused' && judgement.isKnown && isDuring(span, atNs),
   );
   if (exit) return { outcome: 'failed', why: `${exit.name} ${describeLifeEvent(exit)}` };
-  // That is no finding, but the next cluster must not get stuck in the same chain.
+  // Giving up is not a finding, but the chain fails so that the next cluster does not get stuck in
+  // it too.
   if (givenUpNs !== undefined && isDuring(span, givenUpNs) && verdict.verdict === 'inconclusive')
     return {
       outcome: 'failed',
@@ -144,7 +145,10 @@ function judgeChain(
   return judgeHarmless(span.chain);
 }
 
-/** Whether the store is known to have survived a chain. Only the end of a run clears the last. */
+/**
+ * Whether the store is known to have survived a chain. The last chain is cleared only by a valid
+ * verdict.
+ */
 function isCleared(
   { chain, untilNs }: ChainSpan,
   { verdict, trouble, readNs }: ChainEvidence,
@@ -177,8 +181,8 @@ function countTried(
 }
 
 /**
- * From when all was last known to be well until the first failure. Of several lost writes, the
- * newest one says most.
+ * Narrows a site to the period from when the store was last known to be correct until the first
+ * failure. If several writes were lost, the newest one narrows it most.
  */
 function locateTrouble(
   site: FailureSite,
@@ -188,7 +192,7 @@ function locateTrouble(
 ): FailureSite {
   if (site.sinceNs >= ending.atNs && !(failure && 'atNs' in failure))
     return { ...site, sinceNs: 0 };
-  // A node that has answered rightly for a key had not lost it yet.
+  // A node that answered correctly for a key had not lost that key yet.
   const rightNs = (check?.counterexamples ?? []).flatMap((counterexample) => {
     const wrong = findAnswer(history, counterexample.violatingOperation);
     const right = history.findLast(

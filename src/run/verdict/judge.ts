@@ -49,7 +49,7 @@ import type { WatchFacts } from './watches.ts';
 
 /** Everything that the verdict depends on. */
 export interface RunFacts {
-  /** What the system can report, so what a valid run must have. */
+  /** What the system can report. A valid run must have all of this evidence. */
   readonly evidence: readonly EvidenceKind[];
   /** Null if the history could not be checked. */
   readonly check: CheckSummary | null;
@@ -63,27 +63,25 @@ export interface RunFacts {
   readonly wrongAnswers: readonly WrongAnswerFinding[];
   /** How the store failed to serve while no fault was in force. */
   readonly serviceProblems: readonly Outage[];
-  /** Set if a healthy majority took no write during a fault, and that is no outage. */
+  /** Set if a healthy majority accepted no write during a fault, which is only a doubt. */
   readonly standstill?: DoubtedFinding | undefined;
   /** Default: none was measured */
   readonly recoveries?: readonly RecoveryRecord[];
-  /** Set if a node was still catching up when that could earn the store no more time. */
+  /** Set if a node was still catching up when the wait for it could not be extended any further. */
   readonly endlessCatchUp?: CatchUpRecord | undefined;
   /** How bare majorities failed to serve. Default: none did */
   readonly stuckMajorities?: readonly Outage[];
-  /**
-   * What each node did that could not start again after a fault, with the last lines of its log.
-   */
+  /** The nodes that could not restart after a fault: what each did, and its last log lines. */
   readonly failedRestarts: readonly DeadNode[];
   /** The client's faults that may never have ended. Default: none */
   readonly unfinished?: readonly UnfinishedFault[];
   /** The distinct lines of the logs that are errors or findings. Default: none */
   readonly loggedLines?: readonly LoggedLine[];
-  /** The exceptions, panics and other exits without an excuse that ended nodes. Default: none */
+  /** The exceptions, panics and other unexpected exits that ended nodes. Default: none */
   readonly uncaught?: readonly DeadNode[];
   /** How often something else restarted a node. Default: never */
   readonly otherRestarts?: number;
-  /** Those that Kubernetes has restarted by itself, or keeps down. Default: none */
+  /** The nodes that Kubernetes has restarted by itself, or keeps down. Default: none */
   readonly disturbedNodes?: readonly NodeFacts[];
   /** The error with which the harness or the cluster failed; null if none. */
   readonly failure: string | null;
@@ -93,7 +91,7 @@ export interface RunFacts {
   readonly circumstances?: BlameCircumstances<Doubt>;
   /** Missing in the simulator. */
   readonly machine?: MachineRecord | undefined;
-  /** If the workload lets nodes lag: when they began to get their last time to catch up. */
+  /** If the workload lets nodes lag: when their final period for catching up began. */
   readonly settledNs?: number | undefined;
   /** The first exit of each kind that a fault may or may not explain. Default: none */
   readonly doubtedExits?: readonly DoubtedFinding[];
@@ -109,21 +107,21 @@ export interface RunFacts {
   readonly rounds: VerdictFile['rounds'];
   readonly faults: readonly FaultRecord[];
   readonly upgrade?: UpgradeProgress | undefined;
-  /** Default: none was. */
+  /** The faults across whose cuts operations still succeeded. Default: none */
   readonly disproved?: readonly DisprovedFault[];
   /** Whether the store has a `splitbrain.yaml` that says how long its elections take. */
   readonly canSetElectionTimeout?: boolean;
   readonly kinds: readonly FaultKind[];
-  /** Whether the seed chose them. Otherwise they were requested, and each must have an effect. */
+  /** Whether the seed chose `kinds`. If the user requested them, each must have an effect. */
   readonly areKindsDrawn: boolean;
   /** Whether a delete succeeded before the run, but left its value. */
   readonly ignoresDeletes?: true | undefined;
-  /** What the nodes did only after their trial. Default: nothing */
+  /** What the nodes did only after the trial that precedes the first run. Default: nothing */
   readonly lateActivity?: NodeActivity | undefined;
   /** Keys whose final read never succeeded. */
   readonly unreadKeys: number;
   readonly lateReads?: FinalReads['late'];
-  /** Only if the user can raise the timeouts. */
+  /** Set only if the user can raise the timeouts. */
   readonly timeouts?: TimeoutsFinding | null;
   /** Set if the operations did not pass through the links to the nodes. */
   readonly bypass?: Finding | null;
@@ -138,7 +136,9 @@ type Effects = VerdictFile['effects'];
 
 type RunCheck = (facts: RunFacts) => readonly Finding[];
 
-/** Failed restarts and outages come last, so the first finding shows whether there is worse. */
+/**
+ * Failed restarts and outages come last, so a more serious finding is always listed before them.
+ */
 const VIOLATION_CHECKS: readonly RunCheck[] = [
   findBrokenSafety,
   findDivergence,
@@ -155,7 +155,7 @@ const ERROR_CHECKS: readonly RunCheck[] = [
   findDiskFailures,
   findUnexplainedStops,
 ];
-/** What keeps a complete run from proving anything. */
+/** The checks for gaps that keep a complete run from proving anything. */
 const GAP_CHECKS: readonly RunCheck[] = [
   findEndlessCatchUp,
   findDoubtfulRule,
@@ -224,7 +224,8 @@ export function judge(facts: RunFacts): JudgementPart {
 }
 
 /**
- * All that went wrong in the store during a run, the most serious first, by whether it is to blame.
+ * Lists all that went wrong in the store during a run, the most serious first. The findings are
+ * split into violations and doubts, by whether the store is to blame.
  */
 export function blameStore(facts: RunFacts): ReturnType<typeof weighFindings> {
   const found = VIOLATION_CHECKS.flatMap((check) => check(facts));
@@ -324,7 +325,7 @@ function findOutages(facts: RunFacts): Finding[] {
   return [...serviceProblems, ...stuck].map((outage) => ({ kind: OUTAGE, ...outage }));
 }
 
-/** Nodes that stopped because of their disks, although no fault affected these. */
+/** The nodes that stopped on a disk failure, although no fault affected their disks. */
 function findBrokenDisks({ invariants, faults }: RunFacts): readonly DiskStop[] {
   const broken = faults.filter(({ kind }) => getFaultType({ kind }).failsDisks === true);
   const victims = new Set(broken.flatMap(({ nodes }) => nodes));
@@ -379,8 +380,8 @@ function compareChecks({ check, stream }: RunFacts): Finding[] {
 }
 
 /**
- * Restarts and timeouts are no gaps by themselves, but the likely cause of those that a complete
- * run has.
+ * Restarts and timeouts are not gaps themselves, but they are the likely cause of any gaps in a
+ * complete run.
  */
 function explainGaps({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
   if (nodes.length > 0) return [{ kind: 'disturbed nodes', nodes }];
@@ -432,7 +433,7 @@ function findAbandonedFaults({ recoveries = [] }: RunFacts): Finding[] {
   return last ? [{ kind: 'gave up', waitedNs: last.patienceMs * NS_PER_MS }] : [];
 }
 
-/** A user who has chosen the faults gets no others. */
+/** Applies only if the seed chose the faults, because none are added to the user's own choice. */
 function findUntestedActivity({ lateActivity, areKindsDrawn, faults }: RunFacts): Finding[] {
   if (!lateActivity || !areKindsDrawn) return [];
   const played = faults.filter(({ state }) => state !== 'skipped').map(({ kind }) => kind);
@@ -493,12 +494,14 @@ function countEffects({ kinds, faults }: RunFacts): Effects {
   return effects;
 }
 
-/** A store that stands still shows an effect, but not how it behaves under a new leader. */
+/**
+ * A fault that caused a standstill had an effect, but did not test the store under a new leader.
+ */
 function hasCounted({ hadEffect, standstillNs }: FaultRecord): boolean {
   return hadEffect === true && standstillNs === undefined;
 }
 
-/** The faults of links that could have no effect, because the nodes never use their links. */
+/** The network faults that could have no effect, because the nodes never use their links. */
 export function listIdleFaults({ faults, areNodesSilent }: RunFacts): readonly FaultRecord[] {
   if (!areNodesSilent) return [];
   return faults.filter(
@@ -507,7 +510,7 @@ export function listIdleFaults({ faults, areNodesSilent }: RunFacts): readonly F
   );
 }
 
-/** The kinds of fault that the run needs, and of which none has counted. */
+/** The kinds of fault that the run needs, but for which no injected fault counts. */
 function listUntestedKinds(facts: RunFacts): readonly FaultKind[] {
   const { kinds, areKindsDrawn, faults } = facts;
   const counted = faults.filter(hasCounted);
@@ -524,7 +527,7 @@ function listUntestedKinds(facts: RunFacts): readonly FaultKind[] {
   return kinds.filter((kind) => !settled.some((fault) => fault.kind === kind));
 }
 
-/** Even a standstill that raises no doubt may leave a kind of fault untested, or the scenario undone. */
+/** A standstill that raises no doubt may still leave a fault kind or the scenario untested. */
 function findStandstill(facts: RunFacts): Finding[] {
   const { faults, canSetElectionTimeout = false } = facts;
   const kinds = findMissedScenario(facts).length > 0 ? facts.kinds : listUntestedKinds(facts);
@@ -547,8 +550,8 @@ function findMissingEffects(facts: RunFacts): Finding[] {
     if (injected === 0) return [{ kind: 'fault not injected', fault: kind }];
     if (done.some(isExplained)) return [];
     const without = done.find(({ hadEffect }) => hadEffect === false);
-    // The nodes that could have measured it may have been down because of another fault. But a
-    // client's fault that always throws may well do nothing.
+    // The nodes that could have measured the effect may have been down because of another fault.
+    // That excuses only built-in kinds: a client's fault that always throws may well do nothing.
     if (without === undefined && hadAnyEffect && faultKinds.includes(kind)) return [];
     const { evidence: detail = '' } = without ?? done[0] ?? {};
     return [{ kind: 'fault without effect', fault: kind, injected, detail }];
@@ -571,7 +574,7 @@ function describeValidRun(facts: RunFacts): string {
   return `${describeKept(operations, size)}${isOrder ? ',' : ''} ${under}${idle}${describeLuck(facts)}`;
 }
 
-/** A pass must not look like a promise if the run's own settings make none. */
+/** A pass must not read like a guarantee if the run's own settings allow violations. */
 function describeLuck({ weakOption, hasReads }: RunFacts): string {
   if (weakOption === undefined) return '';
   const why = hasReads ? 'this run did not hit one' : 'this workload has no reads';

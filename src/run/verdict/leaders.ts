@@ -31,8 +31,8 @@ function countLeaderChanges(
 }
 
 /**
- * Nothing if the nodes cannot tell who leads. Only traces have the terms that the store itself
- * uses.
+ * Empty if the nodes cannot report their leader. Terms are kept only with traces, because only
+ * traces have the terms that the store itself uses.
  */
 function leadersSeen(
   leaders: readonly LeaderRecord[],

@@ -12,7 +12,10 @@ export interface LoggedMessage {
   readonly body: unknown;
 }
 
-/** What repeats, in the order of preference: a snapshot in vain often comes with refusals. */
+/**
+ * What can repeat, in order of preference. Snapshots come first, because a snapshot that has no
+ * effect often comes with refusals.
+ */
 const KINDS = ['snapshot', 'refused request', 'same refusal', 'entries'] as const;
 
 /** An exchange that repeats. */
@@ -24,24 +27,24 @@ export interface Loop {
   readonly previousIndex: number | undefined;
   readonly count: number;
   readonly firstNs: number;
-  /** The last time that it happened. The reply is missing if none was seen. */
+  /** The last request of the loop, and its reply. The reply is missing if none was seen. */
   readonly request: LoggedMessage;
   readonly reply: LoggedMessage | undefined;
-  /** Whether that reply says yes. */
+  /** Whether that reply accepts the request. */
   readonly isAccepted: boolean;
 }
 
-/** A store that works gets past a refusal sooner. */
+/** A working store gets past a refusal in fewer attempts than this. */
 const MIN_COUNT = 10;
 const MIN_LASTED_NS = 2e9;
 const MAX_DEPTH = 4;
 
-/** The names of what changes from one attempt to the next, even if nothing moves. */
+/** The names of fields that change between attempts, even without progress. */
 const VOLATILE = /id$|^inreplyto$|seq|nonce|round|time|commit|^(current|leader|candidate)?term$/;
 const YES = /success|^(is)?(ok|yes)$|granted|accepted/;
 const NO = /reject|refuse|nack|^error$/;
 const SNAPSHOT = /snap|lastincluded/;
-/** A forwarded request of a client fails because of an outage, and does not cause it. */
+/** A forwarded client request fails because of an outage, so it is never the cause. */
 const OF_CLIENT = /^(read|write|cas|txn)$|forward|proxy/i;
 
 /** The parts of a message that matter here. */
@@ -55,9 +58,9 @@ interface LoopMessage {
 }
 
 /**
- * The exchange that repeats most often; null if none does.
+ * Of the exchanges that repeat often, the one whose kind comes first in `KINDS`; null if none does.
  *
- * @param healedNs from when no fault can explain that a request has no reply
+ * @param healedNs the time after which no fault can explain a missing reply
  */
 export function findLoop(messages: Iterable<LoggedMessage>, healedNs: number): Loop | null {
   const loops = new Map<string, Loop>();
@@ -118,7 +121,10 @@ function hasEntries({ values }: LoopMessage): boolean {
   );
 }
 
-/** Each request in the order of sending, with its reply. Without ids, that answers the last one. */
+/**
+ * Pairs each request, in sending order, with its reply. A reply without an id belongs to the last
+ * request on its link.
+ */
 function pairMessages(messages: Iterable<LoggedMessage>): readonly [LoopMessage, LoopMessage?][] {
   const pairs: [LoopMessage, LoopMessage?][] = [];
   const open = new Map<string, [LoopMessage, LoopMessage?]>();

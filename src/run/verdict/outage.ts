@@ -26,7 +26,8 @@ const RULE =
 const SERVICE_RULE = 'A store must serve again after all faults have healed.';
 
 /**
- * Names the exchange that repeats during an outage, and who waits for whom. Null if neither shows.
+ * Describes the message exchange that repeats during an outage, and who waits for whom. Null if the
+ * records show neither.
  */
 export function explainOutage(
   records: RunRecords,
@@ -97,9 +98,7 @@ function describeRequest({ kind, type, isVote, previousIndex }: Loop): string {
   return kind === 'entries' ? 'accept its entries' : `accept its ${type}`;
 }
 
-/**
- * What the last roles of the nodes and the errors of clients show of an outage that never ended.
- */
+/** Explains an outage that never ended, from the nodes' last roles and the clients' errors. */
 function adviseOnRoles(
   records: RunRecords,
   reads: readonly string[],
@@ -171,7 +170,7 @@ function describeLoop(
   return `${what}, ${when}.${silence}`;
 }
 
-/** A run with much traffic keeps only its last messages. Their ids count from 1. */
+/** A run with heavy traffic keeps only its last messages. Message ids start at 1. */
 function hasLostFirstMessages(records: RunRecords): boolean {
   const [first] = readMessages(records, () => true);
   return (first?.id ?? 1) > 1;

@@ -17,8 +17,8 @@ export function countMessages(observations: readonly Observation[]): number | nu
 }
 
 /**
- * What it cost to spread the elements, and how long it took. Null if the workload has no elements,
- * or if the messages were not counted because the run ended early.
+ * How many messages and how much time it took to spread the elements. Null if the workload has no
+ * elements, or if the messages were not counted because the run ended early.
  */
 export function measurePropagation(
   history: readonly HistoryEvent[],

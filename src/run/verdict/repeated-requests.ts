@@ -19,10 +19,10 @@ interface Write {
 }
 
 /**
- * The repeated request that explains a wrong answer if it was executed again. Undefined if there is
- * none, or if the answer's node was only behind.
+ * Finds a duplicated request that would explain a wrong answer if the store executed it twice.
+ * Undefined if there is none, or if the answering node was merely lagging.
  *
- * @param answers those that contradict each other. The last one is wrong
+ * @param answers the answers that contradict each other. The last one is wrong
  */
 export function findExplainingRepeat(
   records: Records,
@@ -60,7 +60,7 @@ export function listSuspectRepeats(
   const wrong = answers.at(-1);
   const seen = wrong && findSeenValue(wrong, reads);
   if (wrong === undefined || seen === undefined) return repeats;
-  // No request of a program removes a key.
+  // A program has no request that removes a key, so no duplicate can explain a missing value.
   if (seen === null) return [];
   if (typeof seen === 'object') return repeats;
   // A cas with an unknown outcome may have turned the repeated value into the one that was seen.

@@ -12,8 +12,8 @@ import type { JudgementPart } from '../records/verdict-parts/judgement.ts';
 import type { RestartsPart } from '../records/verdict-parts/nodes.ts';
 
 /**
- * Puts the nodes that did not start again together with the faults that had stopped them. Such a
- * fault had an effect, although its usual sign, a new process, never came.
+ * Matches the nodes that did not restart with the faults that had stopped them. Such a fault had an
+ * effect, although the usual sign of that effect, a new process, never appeared.
  */
 export function explainFailedRestarts(
   restarts: readonly EndRecord[],
@@ -69,7 +69,7 @@ export function findOtherRestarts(
   return restarts.filter((restart) => !isOurs(restart));
 }
 
-/** An exit is not expected if the same reason has ended a node without any excuse, too. */
+/** An excused exit becomes a finding if an unexcused exit had the same reason. */
 export function withdrawExcuses<Life extends LifeEvent>(
   lives: readonly Life[],
   names: readonly string[],
@@ -85,7 +85,7 @@ export function withdrawExcuses<Life extends LifeEvent>(
   );
 }
 
-/** Lists the restarts that no fault caused, and words them unless the verdict's sentence does. */
+/** Lists the restarts that no fault caused, and describes them unless the verdict already does. */
 export function summarizeRestarts(
   restarts: readonly RestartRecord[],
   disturbedNodes: readonly NodeFacts[],

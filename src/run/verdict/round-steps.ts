@@ -11,8 +11,8 @@ import { findFirstSite } from './sites.ts';
 const MAX_ROUNDS = 60;
 
 /**
- * Shows the round in which the run has failed, or else the first one that went wrong, or else the
- * first. The other rounds are those around it.
+ * Shows the round in which the run failed, or else the first round that went wrong, or else the
+ * first round. `otherRounds` has the rounds around it.
  *
  * @param reads the operations that change nothing
  */
@@ -55,7 +55,10 @@ export function showRounds(
   return { shownRound: show(shown), ...(others.length > 0 && { otherRounds: others.map(show) }) };
 }
 
-/** With chains, the one that is blamed, which may be no round. Otherwise the last one that began. */
+/**
+ * Returns the blamed chain if the run has chains, or undefined if that chain is not a round.
+ * Without chains, returns the last round that began before the failure.
+ */
 function findFailedRound(
   rounds: readonly RoundRecord[],
   { chains }: VerdictFile,

@@ -6,8 +6,8 @@ import type { RunObservation } from '../records/records.ts';
 import { findDamage } from './damage.ts';
 
 /**
- * The traces are checked again when the run is this much longer. So all checks cost five times the
- * last.
+ * The traces are checked again when the run's duration has grown by this factor, so all checks
+ * together cost five times as much as the last.
  */
 const GROWTH = 1.25;
 /** Later events can excuse what looks wrong, such as a late message of a new leader. */
@@ -18,7 +18,7 @@ export function findCalmEndNs(faults: readonly FaultRecord[]): number {
   return Math.min(...faults.flatMap(({ startNs }) => startNs ?? []));
 }
 
-/** Checks the traces so far, now and then, so that a run can stop at a broken rule. */
+/** Periodically checks the traces recorded so far, so that a run can stop at a broken rule. */
 export class RuleWatch {
   readonly #config: RunConfig;
   readonly #checkTraces: (context: TraceContext) => TraceCheck | null;
@@ -35,7 +35,7 @@ export class RuleWatch {
     this.#onViolation = onViolation;
   }
 
-  /** @param observations all of the run so far */
+  /** @param observations all observations of the run so far */
   advance(nowNs: number, observations: readonly RunObservation[]): void {
     const [start] = observations;
     if (nowNs < this.#nextNs || start?.type !== 'start') return;

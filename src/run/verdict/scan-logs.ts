@@ -17,30 +17,27 @@ import { findLast, type RunRecords } from '../records/records.ts';
 import type { RunEnding } from '../records/results.ts';
 import type { LogsPart } from '../records/verdict-parts/nodes.ts';
 
-/** The distinct error lines that are kept, and the distinct lines of each pattern. */
+/** How many distinct lines are kept: this many error lines, and this many for each pattern. */
 const MAX_DISTINCT = 50;
 
 /** What the nodes' logs show. Lines that differ only in their values count as one. */
 export interface ScannedLogs {
-  /**
-   * Those that match `logFindings`, and the others that have the level of an error. The earliest
-   * first.
-   */
+  /** The lines that match `logFindings`, and other lines at error level, earliest first. */
   readonly lines: readonly LoggedLine[];
-  /** How many more there were, of other kinds than these. */
+  /** How many further lines were dropped because they exceeded the limit on distinct lines. */
   readonly omitted: number;
 }
 
 /**
- * Reads the saved logs of a run in real time. Most simulated runs save none, so they have no such
- * lines.
+ * Scans the saved logs of a run that ran in real time. Simulated runs are skipped, because most of
+ * them save no logs.
  */
 export function scanLogs(records: RunRecords, ending: RunEnding): ScannedLogs {
   const { logFindings = [], nodeNames } = records.run.config.system;
   const patterns = logFindings.map(compilePattern);
   const byPattern = new Map<string | undefined, Map<string, LoggedLine>>();
-  // The nodes of a killed run go on until somebody saves their logs. A correct node may complain
-  // about its date.
+  // Lines after the end are ignored in two cases: the nodes of a killed run keep running until
+  // their logs are saved, and a correct node may complain that its date was set back.
   const endsEarly = ending.how === 'killed' || findLast(records.observations, 'date set back');
   let omitted = 0;
   for (const { node, atNs, text: whole } of readPrintedLines(records)) {

@@ -4,7 +4,7 @@ import type { RunRecords } from '../records/records.ts';
 import type { VerdictFile } from '../records/results.ts';
 import type { FailureSite, SitesPart } from '../records/verdict-parts/judgement.ts';
 
-/** Says where a run went wrong, unless its seed repeats it. */
+/** Says where a run went wrong. Empty if the run's seed reproduces it exactly. */
 export function locateSites(
   records: RunRecords,
   verdict: VerdictFile,
@@ -26,7 +26,9 @@ export function locateSites(
   };
 }
 
-/** Where a run first went wrong, also if its seed repeats it. Undefined if nothing did. */
+/**
+ * Where a run first went wrong, even if its seed reproduces it. Undefined if nothing went wrong.
+ */
 export function findFirstSite(
   { history, run }: RunRecords,
   verdict: VerdictFile,

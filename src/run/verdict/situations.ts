@@ -57,7 +57,7 @@ function hasDeposedRead(
 ): boolean {
   const { kind, nodes, startNs } = fault;
   const endNs = findCertainSpan(fault)?.toNs ?? Infinity;
-  // Such a leader keeps its state, and may not know that it has a successor.
+  // A leader hidden by such a fault keeps its state, and may not know that it has a successor.
   const isHidden = getFaultType({ kind }).leavesNodes === 'hidden';
   if (!isHidden || startNs === null || endNs === Infinity) return false;
   const i = reigns.findLastIndex(({ atNs }) => atNs <= startNs);
@@ -65,7 +65,7 @@ function hasDeposedRead(
   const next = reigns[i + 1];
   if (!old || !nodes.includes(old) || next === undefined || next.atNs > endNs) return false;
   const written = new Set<HistoryEvent['key']>();
-  /** The processes whose operation began under the successor, and counts. */
+  /** The processes with a pending write, or read of a written key, begun under the successor. */
   const open = new Set<HistoryEvent['process']>();
   for (const { process, type, f, key, node, time = 0 } of history) {
     if (time < next.atNs) continue;

@@ -44,15 +44,15 @@ export function summarizePerformance(
 }
 
 /**
- * Says by how much clients missed a requested rate. Null if they reached it, or if the rate was
- * drawn: then it is only an upper limit.
+ * Says by how much clients missed a requested rate. Null if they reached it, or if the seed chose
+ * the rate, because it is then only an upper limit.
  */
 export function rateShortfall(
   history: readonly HistoryEvent[],
   phases: readonly PhaseRecord[],
   { rate, drawn = [], concurrency }: Pick<RunConfig, 'rate' | 'drawn' | 'concurrency'>,
 ): string | null {
-  // A slow start or restart makes one phase long, whatever the number of clients.
+  // Use the fastest phase, because a slow start or restart prolongs a phase for any concurrency.
   const [fastest] = phases
     .filter(({ name, startNs, endNs }) => PACED_PHASES.includes(name) && endNs > startNs)
     .sort((a, b) => measureRate(b) - measureRate(a));
@@ -68,7 +68,7 @@ function measureRate({ okReads, okWrites, fail, info, startNs, endNs }: PhaseRec
   return ((okReads + okWrites + fail + info) * NS_PER_S) / (endNs - startNs);
 }
 
-/** How many clients were in an operation that succeeded, on average. A mismatch is a success. */
+/** The average number of clients busy with a successful operation. A mismatch is a success. */
 function countBusyClients(
   history: readonly HistoryEvent[],
   { startNs, endNs }: PhaseRecord,
@@ -102,9 +102,9 @@ export function countRounds(rounds: readonly RoundRecord[]): VerdictFile['rounds
 
 /**
  * How long clients got no answer, in ms: all gaps of at least a second between successful
- * operations, without the time in which nobody asked.
+ * operations, excluding the time in which no operation was pending.
  *
- * @param untilNs ignores what comes later, because the clients are silent on purpose
+ * @param untilNs later events are ignored, because the clients then pause on purpose
  */
 function withoutServiceMs(history: readonly HistoryEvent[], untilNs: number = Infinity): number {
   let lastNs = 0;
@@ -124,7 +124,8 @@ function withoutServiceMs(history: readonly HistoryEvent[], untilNs: number = In
 }
 
 /**
- * From when clients pause on purpose: before the final reads of a guarantee, or else between them.
+ * When clients begin to pause on purpose: at the start of the final phase if the workload has a
+ * weaker guarantee, and otherwise after the first successful final read.
  */
 function findPausesNs(
   history: readonly HistoryEvent[],

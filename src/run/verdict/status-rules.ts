@@ -1,4 +1,4 @@
-/** Adds the rules of Raft that a client's `status` shows to what the traces of a run have shown. */
+/** Checks the Raft rules that the client's `status` can show, in addition to the trace checks. */
 import { hasDisk, listReplicas } from '../../base/roles.ts';
 import { listCheckedRules } from '../../contract/rule-cases.ts';
 import { brokenAtNs } from '../../contract/trace-check.ts';
@@ -22,7 +22,7 @@ const NO_TRACES: InvariantsRecord = {
   findings: [],
 };
 
-/** Traces say more than polls, so a rule that they show broken stays first. */
+/** Traces are more detailed than polls, so a broken rule from the traces stays first. */
 export function addStatusRules<Traces extends CheckedRules>(
   traces: Traces,
   records: RunRecords,
@@ -30,7 +30,8 @@ export function addStatusRules<Traces extends CheckedRules>(
 ): Traces {
   const polls = selectPolls(records, faults);
   const traced = traces.invariants ?? NO_TRACES;
-  // Without its store, a run gets the result of its traces from its earlier verdict.
+  // If the store is unavailable, the trace result comes from the run's earlier verdict, and already
+  // includes these rules.
   if (polls.length === 0 || traced.cases?.status !== undefined) return traces;
   const { cases, findings, clues, advice } = checkStatuses(
     polls,
@@ -57,8 +58,8 @@ export function addStatusRules<Traces extends CheckedRules>(
 }
 
 /**
- * Raft assumes that its nodes keep what they have saved. A node that was damaged or replaced is left
- * out from then on. One without a disk forgets its votes too, so its restart ends the check.
+ * Raft assumes that nodes keep what they have saved, so a damaged or replaced node is left out from
+ * then on. A node without a disk also forgets its votes, so its restart ends the check.
  */
 function selectPolls(
   { run: { config }, observations }: RunRecords,

@@ -13,11 +13,11 @@ import type { WrongAnswerFinding } from '../findings/finding.ts';
 import type { ClueLine, LeaderRecord, StoryLine } from '../records/results.ts';
 
 /**
- * A write that was called and acknowledged while its node was cut off from a majority. No store can
- * keep such a promise, so this is often where a violation began.
+ * Finds a write that was called and acknowledged while its node was cut off from a majority. No
+ * store can guarantee such a write, so this is often where a violation began.
  *
- * @param untilNs when clients saw the violation. Without one, nothing is wrong
- * @param shown the answers that prove the violation. One of them is preferred to the first such write
+ * @param untilNs when clients saw the violation. If omitted, no write is found
+ * @param shown the answers that prove the violation. A write among them is preferred to the first
  */
 export function acknowledgedAlone(
   history: readonly HistoryEvent[],
@@ -48,11 +48,11 @@ function findCut(
 }
 
 /**
- * The advice if the node of a stale read was cut off ever since the others took the write that it
- * missed, or has slept through it as the leader. That explains the answer, so nothing suggests that
- * the write is lost. Null otherwise.
+ * Returns advice if the node of a stale read had been cut off ever since the others accepted the
+ * write that it missed, or was a paused leader at that time. That explains the answer, so nothing
+ * suggests that the write is lost. Null otherwise.
  *
- * @param answers those that contradict each other. The last one is wrong
+ * @param answers the answers that contradict each other. The last one is wrong
  */
 export function explainCutOffRead(
   history: readonly HistoryEvent[],
@@ -78,7 +78,8 @@ export function explainCutOffRead(
 }
 
 /**
- * The last stop of the reader, if that was a pause in which it was replaced and missed the write.
+ * The last fault that stopped the reading node, if it was a pause during which that node was
+ * replaced as leader and missed the write.
  */
 function findLeaderPause(
   faults: readonly FaultRecord[],
@@ -101,17 +102,19 @@ function findLeaderPause(
 
 /** What is needed to tell whether a node was cut off when it answered. */
 interface CutOffContext {
-  /** Without them, no pause explains a read. */
+  /** Without the leaders, a pause is never given as the explanation of a read. */
   readonly leaders?: readonly LeaderRecord[];
   readonly faults: readonly FaultRecord[];
   readonly reads: readonly string[];
   readonly nodeNames: readonly string[] | undefined;
 }
 
-/** Besides the wrong one. More would hide what matters, which is in the latest ones. */
+/**
+ * How many answers are shown besides the wrong one. More would bury the latest, which matter most.
+ */
 const MAX_ANSWERS = 7;
 const MAX_CLUE_ANSWERS = 3;
-/** Of a value in an answer, which must fit into a line. */
+/** The maximum length of a value in an answer, because the answer must fit on one line. */
 const MAX_VALUE_LENGTH = 24;
 
 /**
@@ -160,8 +163,8 @@ function findAnswers(history: readonly HistoryEvent[], calls: readonly number[])
 }
 
 /**
- * Adds what clients were answered to what the nodes traced about the first violation. Stores
- * without traces have at least these answers.
+ * Adds the answers that clients got to the nodes' trace of the first violation. For a store without
+ * traces, the story still has these answers.
  */
 export function withAnswers(
   traced: readonly StoryLine[],
@@ -186,7 +189,7 @@ export function withAnswers(
   return [...causes, ...told].sort((a, b) => a.atNs - b.atNs);
 }
 
-/** The wrong one of these answers, if it is that of a read that missed a write. */
+/** Returns the wrong one of these answers if it comes from a read that missed a write. */
 export function findStaleRead(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
@@ -231,7 +234,7 @@ function answerText(answer: HistoryEvent, words?: string): string {
   const { type, process, f, key, value, logIndex, error } = answer;
   const on = key === undefined ? '' : ` on ${keyText(String(key))}`;
   const entry = logIndex === undefined ? '' : ` (log entry ${logIndex})`;
-  // Null is what a read found, but for a delete or a failed read it stands for no value.
+  // Null is a real result for a successful read, but means no value for a delete or a failed read.
   const name = operationName(f, value);
   const hasValue = value !== undefined && (value !== null || (type === 'ok' && name !== 'delete'));
   const what = words ?? (hasValue ? `${name} ${shorten(valueText(value))}` : name);
@@ -245,8 +248,8 @@ function shorten(text: string): string {
 }
 
 /**
- * Marks the event that the clues blame as the wrong one. The last of a rule's events may be
- * harmless.
+ * Marks the event that the clues blame as the wrong one, because the last event of a broken rule
+ * may be harmless.
  */
 export function markWrongClue(
   story: readonly StoryLine[],
@@ -266,7 +269,7 @@ export function markWrongClue(
   });
 }
 
-/** How many changes of the leader are told. */
+/** How many leader changes the story shows. */
 const MAX_LEADERS = 4;
 
 /** What became of a leader. Silence does not show that it has stepped down. */
@@ -277,7 +280,7 @@ const FORMER = {
   unrecorded: 'either reports that it is no longer the leader, or is unreachable',
 } as const;
 
-/** Who was seen to lead before a violation, for stores whose traces do not tell it. */
+/** Who was seen to lead before a violation, for stores whose traces do not show it. */
 export function leadersBefore(
   leaders: readonly LeaderRecord[],
   untilNs = -1,

@@ -15,7 +15,7 @@ import type { StreamRecord } from '../records/results.ts';
 const CONFIGURATIONS_PER_EVENT = 32;
 const MEMORY_LIMIT_BYTES: number = 256 * 2 ** 20;
 
-/** What a check during the run verifies, and whom it tells of a violation. */
+/** What a check during the run verifies, and how it reports a violation. */
 export interface StreamCheckOptions {
   /** The checker's model, or its name. */
   readonly model: string | Model;

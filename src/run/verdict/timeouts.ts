@@ -2,8 +2,8 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import type { TimeoutsFinding } from '../findings/finding.ts';
 
 /**
- * Null unless more than half of the operations timed out, in the whole run or in its warm-up. No
- * fault can explain those of the warm-up.
+ * Null unless more than half of the operations timed out, in the whole run or in its warm-up. The
+ * warm-up is also counted separately, because no fault can explain its timeouts.
  */
 export function findTimeouts(history: readonly HistoryEvent[]): TimeoutsFinding | null {
   const ofRun = countTimeouts(history);

@@ -4,15 +4,15 @@ import { formatSeconds } from '../../base/time.ts';
 import type { StreamRecord } from '../records/results.ts';
 
 /**
- * The history is checked again when it has grown by this much. So all checks cost five times as
- * much as the last.
+ * The history is checked again when it has grown by this factor, so all checks together cost five
+ * times as much as the last.
  */
 const GROWTH = 1.25;
 const MIN_EVENTS = 200;
 /** How long a search for the order of writes may take. The check at the end has more time. */
 const TICKS_PER_EVENT = 0.25;
 
-/** `StreamCheck` for transactions: checks the history so far, now and then. */
+/** `StreamCheck` for transactions: periodically checks the history recorded so far. */
 export class TransactionWatch {
   readonly #consistency: Consistency;
   readonly #onViolation: (foundNs: number) => void;
@@ -47,7 +47,7 @@ export class TransactionWatch {
   #check(foundNs: number): Partial<StreamRecord> {
     const time = formatSeconds(foundNs, 1);
     try {
-      // This clock counts how often the search asks for it. So the same seed stops at the same
+      // This clock counts how often the search reads it, so that the same seed stops at the same
       // event on every machine.
       let ticks = 0;
       const options = {

@@ -6,8 +6,8 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 const MAX_NAMED = 3;
 
 /**
- * Adds to each power cut what it has missed. If a node wrote elsewhere and synced nothing on its
- * disks, nothing shows that its data is on them, so the effect of the cut is unknown.
+ * Adds to each power cut the files that it could not affect. If a node wrote elsewhere and synced
+ * nothing in its volumes, nothing shows that its data is there, so the cut's effect is unknown.
  */
 export function qualifyPowerCuts(
   faults: readonly FaultRecord[],
@@ -29,7 +29,7 @@ export function qualifyPowerCuts(
   });
 }
 
-/** What the power cuts of a run rest on. Of nodes with the same files, it names the first. */
+/** What the power cuts of a run assume. If nodes wrote the same files, only the first is named. */
 export function listDiskAssumptions(uncut: readonly UncutFiles[], names: NodeNames): string[] {
   const facts = uncut
     .filter((files) => uncut.find(({ paths }) => `${paths}` === `${files.paths}`) === files)

@@ -5,7 +5,7 @@ import type { RunConfig } from '../plan/config.ts';
 /** How far the upgrade of a run has come. */
 export interface UpgradeProgress {
   readonly releases: readonly string[];
-  /** How often a node got another release, and how often the whole upgrade needs that. */
+  /** How often a node was moved to another release, and how many moves the whole upgrade needs. */
   readonly moves: number;
   readonly needed: number;
 }

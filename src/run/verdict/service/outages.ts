@@ -1,4 +1,4 @@
-/** Finds the ways in which a store has failed to serve, and words them. */
+/** Finds and describes the ways in which a store has failed to serve. */
 import { aside, asProof, phrase, type Words } from '../../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { plural } from '../../../../checker/plural.ts';
@@ -23,8 +23,8 @@ import { listSilences, type ServiceRecords, type Silence } from './silences.ts';
 type TimedOutage = Outage & { readonly span: Span };
 
 /**
- * All outages of a run that has reached its final reads. Those in which nothing succeeded come
- * first. A partial one is left out if it only repeats one of these, or if its wait was shortened.
+ * All outages of a run that has reached its final reads. Total outages, in which nothing succeeded,
+ * come first. A partial outage is left out if it overlaps one or if its wait was shortened.
  */
 export function findOutages(records: ServiceRecords): readonly Outage[] {
   const healed = findHealed(records);
@@ -43,7 +43,7 @@ export function findOutages(records: ServiceRecords): readonly Outage[] {
 /**
  * The outages in which no operation succeeded.
  *
- * @param sinceNs an earlier time does not count
+ * @param sinceNs time before this is ignored
  */
 export function findTotalOutages(records: ServiceRecords, sinceNs = 0): readonly TimedOutage[] {
   // An operation that has never worked, such as a drain, says nothing about the others.
@@ -84,13 +84,14 @@ function mayBePartial({ fromNs, failures }: Silence, { history, reads }: Service
 }
 
 /**
- * The times in which the store took no write. In the planned warm-up and after the last fault, a
- * few election timeouts are enough. At any other time, it takes a whole wait.
+ * The periods in which the store accepted no write. In the planned warm-up and after the last
+ * fault, a period counts after a few election timeouts. At any other time, it must last a whole
+ * wait (`findWholeWaitMs`).
  */
 function findRefusedWrites(records: ServiceRecords, healed: Span): readonly TimedOutage[] {
   const { config, history, observations, reads } = records;
   const isWrite = ({ f }: HistoryEvent) => !reads.includes(f);
-  // The end of an outage settles nothing if it has cost the run its faults.
+  // An outage that ended is not dismissed if it made the run give up its remaining faults.
   const hasGivenUp = ofType(observations, 'recovery').some(({ hasGivenUp }) => hasGivenUp);
   const word = (span: Span, hasEnded: boolean): TimedOutage => {
     const [length, when] = [describeLength(span), describeTime(records, span)];
@@ -107,7 +108,7 @@ function findRefusedWrites(records: ServiceRecords, healed: Span): readonly Time
       detail: phrase`${claim}${span.toNs > healed.fromNs ? describeRoles(records) : ''}`,
     };
   };
-  // The time for which a run then waits for a slow start is not held against the store.
+  // The extra time for which a run waits for a slow start is not held against the store.
   const plannedNs = planPhases(config.durationMs).warmUpMs * NS_PER_MS;
   const { fromNs = 0, toNs = 0 } = findPhase(records, 'warm-up') ?? {};
   const early = findWritePause(records, { fromNs, toNs: Math.min(toNs, plannedNs) });
@@ -120,7 +121,7 @@ function findRefusedWrites(records: ServiceRecords, healed: Span): readonly Time
   ];
 }
 
-/** What the final reads and the comparison of the nodes have waited for in vain. */
+/** The outages in which the final reads or the wait for convergence timed out. */
 function findFinalProblems(
   records: ServiceRecords,
   span: Span,
@@ -182,8 +183,8 @@ export function describeStuckMajority(
 }
 
 /**
- * The longest time in a phase in which clients tried to write, no write was answered, and no node
- * caught up. Undefined unless that is enough for several elections.
+ * The longest period of a phase in which clients tried to write but no write was answered.
+ * Undefined unless it includes enough time for several elections in which no node was catching up.
  */
 function findWritePause(records: ServiceRecords, { fromNs, toNs }: Span): Span | undefined {
   const { config, history, observations, reads } = records;
@@ -226,8 +227,8 @@ function findPhase({ phases }: ServiceRecords, name: PhaseName): Span | undefine
 }
 
 /**
- * The time after the last fault. It begins before its phase if the store had not recovered from the
- * last chain by then.
+ * The period after the last fault. It begins before the `healed` phase if the store had not
+ * recovered from the last chain by then.
  */
 function findHealed(records: ServiceRecords): Span | undefined {
   const healed = findPhase(records, 'healed');
@@ -243,7 +244,10 @@ function describeLength({ fromNs, toNs }: Span): string {
   return formatSeconds(toNs - fromNs, 0);
 }
 
-/** Places a span among the faults. The partitions that elect a damaged node do not count. */
+/**
+ * Says when a span began, relative to the faults. Partitions that only serve to elect a damaged
+ * node do not count.
+ */
 function describeTime(records: ServiceRecords, { fromNs }: Span): string {
   const healedNs = findPhase(records, 'healed')?.fromNs ?? Infinity;
   const finalNs = findPhase(records, 'final')?.fromNs ?? Infinity;

@@ -6,11 +6,11 @@ import type { NodeId, Observation } from '../../../contract/system.ts';
 import type { WriteService } from '../../../nemesis/scenario/clients.ts';
 import type { Span } from '../../findings/finding.ts';
 
-/** With fewer failed operations, it could be a coincidence. */
+/** Fewer failed operations than this could be a coincidence. */
 export const MIN_FAILURES = 5;
 /**
- * Clients sometimes only read. If the store answers that, so long a time without writes is not part
- * of an outage.
+ * Clients sometimes only read. If those reads succeed, a period of this length without writes is
+ * not part of an outage.
  */
 export const WITHOUT_WRITES_MS = 2000;
 
@@ -35,12 +35,12 @@ export function rolesOf(observations: readonly Observation[]): NodeRoles {
   });
 }
 
-/** A cas that has found another value was answered too. */
+/** A cas that failed with a mismatch also counts as answered. */
 export function isAnswer({ type, error }: HistoryEvent): boolean {
   return type === 'ok' || error === 'mismatch';
 }
 
-/** Whether the last of some operations in a span have all failed, for longer than by chance. */
+/** Whether the selected operations kept failing at the end of a span, for too long to be chance. */
 export function hasStoppedAnswering(
   history: readonly HistoryEvent[],
   counts: (event: HistoryEvent) => boolean,
@@ -56,7 +56,7 @@ export function hasStoppedAnswering(
   return last.length - 1 - answered >= MIN_FAILURES && pauseMs >= WITHOUT_WRITES_MS;
 }
 
-/** How clients have fared since some time of a run that is going on. */
+/** Measures how clients have been served since `startNs`, in a run that is still in progress. */
 export function measureService(
   {
     history,

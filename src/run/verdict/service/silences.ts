@@ -14,12 +14,12 @@ import { findLast, ofType, type RunObservation } from '../../records/records.ts'
 import type { PhaseRecord } from '../../records/results.ts';
 import { isAnswer, MIN_FAILURES } from './service.ts';
 
-/** Clients have stopped trying if they have not asked some node for this share of a wait. */
+/** Clients count as idle if they have left any node unasked for this share of a whole wait. */
 const IDLE_SHARE = 1 / 3;
 /** An operation fails only after its timeout, and its client pauses before the next one. */
 const EDGE_SHARE = 2 / TIMEOUTS_PER_WAIT;
 
-/** The records that show whether a store has served, of a finished run or of one that goes on. */
+/** The records that show whether a store has served. The run may still be in progress. */
 export interface ServiceRecords {
   readonly config: RunConfig;
   readonly history: readonly HistoryEvent[];
@@ -29,7 +29,7 @@ export interface ServiceRecords {
   readonly reads: readonly string[];
 }
 
-/** A whole wait or more in which a store that had no excuse answered none of some operations. */
+/** At least a whole wait in which the store answered no selected operation, without an excuse. */
 export interface Silence extends Span {
   readonly failures: readonly HistoryEvent[];
   /** Whether such an operation was answered later. */
@@ -37,9 +37,9 @@ export interface Silence extends Span {
 }
 
 /**
- * Applies the rule to all operations, or to some of them.
+ * Applies the outage rule to the operations that `counts` selects, by default all of them.
  *
- * @param sinceNs an earlier time does not count
+ * @param sinceNs time before this is ignored
  */
 export function listSilences(
   records: ServiceRecords,
@@ -48,7 +48,7 @@ export function listSilences(
 ): readonly Silence[] {
   const waitNs = findWholeWaitMs(records.config) * NS_PER_MS;
   const isLong = ({ fromNs, toNs }: Span) => toNs - fromNs >= waitNs;
-  // Each step of a node that catches up begins the wait anew.
+  // The wait restarts whenever a node that is catching up makes progress.
   const steps = ofType(records.observations, 'catch-up').map(({ atNs }) => ({
     fromNs: atNs,
     toNs: atNs,
@@ -62,7 +62,7 @@ export function listSilences(
   );
 }
 
-/** The long times between two answers. A store has not started before its first answer. */
+/** The long gaps between answers. The time before the first answer is start-up, not a gap. */
 function listGaps(
   history: readonly HistoryEvent[],
   counts: (event: HistoryEvent) => boolean,
@@ -119,8 +119,8 @@ function subtract({ fromNs, toNs }: Span, others: readonly Span[]): readonly Spa
 }
 
 /**
- * The parts of a silence in which clients kept trying. If they were kept from some nodes, or the
- * records do not say, each node must have failed them.
+ * The parts of a silence in which clients kept trying. If clients were steered away from some
+ * nodes, or the records do not say, operations must have failed on every node.
  */
 function listEfforts(
   silence: Silence,
@@ -138,7 +138,7 @@ function listEfforts(
     const isNew = time - Math.min(...askedNs) > IDLE_SHARE * waitNs;
     if (isNew) efforts.push([]);
     efforts.at(-1)?.push(failure);
-    // Nobody can keep a driver from a node.
+    // A driver chooses its own nodes, so it cannot be steered away from any of them.
     const standsForAll = isNew || config.system.hasOnlyDriver || isFree(time);
     askedNs = askedNs.map((lastNs, i) => (standsForAll || nodes[i] === node ? time : lastNs));
   }

@@ -16,8 +16,8 @@ const RETRY_TIMEOUTS = 2;
 const MIN_FAILED_WRITES = 3;
 
 /**
- * The doubt about a store whose healthy majority took no write during a fault. Only its author
- * knows whether it is stuck, is slow, or needs more than a majority.
+ * Raises a doubt if a healthy majority accepted no write during a fault. Only the store's author
+ * knows whether the store is stuck, is slow, or needs more than a majority.
  */
 export function findStandstillDoubt(records: ServiceRecords): DoubtedFinding | undefined {
   const { config, observations } = records;
@@ -31,7 +31,7 @@ export function findStandstillDoubt(records: ServiceRecords): DoubtedFinding | u
   return undefined;
 }
 
-/** For how long a healthy majority may take no write. */
+/** How long a healthy majority may go without accepting a write. */
 export function findStandstillMs(config: RunConfig, isLeaderless: boolean): number {
   const timeoutMs = config.fastOperationTimeoutMs ?? config.operationTimeoutMs;
   return (
@@ -39,7 +39,7 @@ export function findStandstillMs(config: RunConfig, isLeaderless: boolean): numb
   );
 }
 
-/** Null if it was short, a node was catching up, or clients hardly asked the majority. */
+/** Null if the standstill was short, a node was catching up, or clients hardly tried its nodes. */
 function measureStandstill(
   { nodes, fromNs: sinceNs, toNs, isLeaderless }: StandstillRecord,
   { config, history, observations, reads }: ServiceRecords,
@@ -52,7 +52,7 @@ function measureStandstill(
     ended.findLast((event) => isAnswer(event) && !reads.includes(event.f))?.time ?? sinceNs,
     ofType(observations, 'catch-up').findLast(({ atNs }) => atNs <= toNs)?.atNs ?? 0,
   );
-  // A driver names no node.
+  // An operation through a driver records no node, so its failure counts for every node.
   const listFailures = (asked: readonly number[]) =>
     ended.filter(
       (event) =>

@@ -28,9 +28,9 @@ type Anomaly = Symptom & Pick<FoundSymptom, 'formerKind'>;
 
 /** What the wrong answers of a history are called. */
 export interface Anomalies {
-  /** All keys with a violation together. */
+  /** The name for all keys with a violation, taken together. */
   readonly whole: Anomaly;
-  /** Each counterexample, in their order. Null where it has no name of its own. */
+  /** The name of each counterexample, in order. Null where it has no name of its own. */
   readonly each: readonly (Anomaly | null)[];
   /**
    * The sentence for a value that nobody wrote, if the check of its key has stopped at an earlier
@@ -39,7 +39,7 @@ export interface Anomalies {
   readonly unwritten?: string | undefined;
 }
 
-/** Names what breaks the promise of a history. */
+/** Names the anomalies in the history of a run. */
 export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Anomalies {
   const { facts, workload } = gathered;
   const { counterexamples: all = [], model = '' } = facts.check ?? {};
@@ -92,7 +92,7 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
   };
 }
 
-/** A paused node reaches nobody, and answers the reads that have waited for it when it wakes up. */
+/** A paused node is isolated too: it reaches nobody, and answers queued reads when it resumes. */
 function listIsolations(fault: FaultRecord): readonly Isolation[] {
   const { kind, nodes, withoutMajority = [], startNs, endNs } = fault;
   if (startNs === null) return [];
@@ -104,7 +104,7 @@ function describeUnwritten({ process, f, key, value }: HistoryEvent): string {
   return `${UNWRITTEN_VALUE.kind}: a ${f} of ${key} by process ${process} has shown ${valueText(value)}.`;
 }
 
-/** For any model: whether only the reads before the final ones make the history wrong. */
+/** Whether the history is valid once all reads but the final ones are removed. Suits any model. */
 function isValidWithoutReads(
   records: RunRecords,
   workload: GatheredFacts['workload'],

@@ -9,16 +9,17 @@ import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
 import { isSameSymptom, nameByWords, type Symptom, toOwnKind } from '../../findings/symptom.ts';
 
 /**
- * The top frame alone may be a helper that many mistakes fail in. More would depend on the caller.
+ * How many stack frames a symptom names. The top frame alone may be a helper in which many bugs
+ * fail, and more frames would make the symptom depend on the caller.
  */
 const FRAMES = 2;
 
-/** What stands before an exception in a log. */
+/** The text that may precede an exception in a log line. */
 const PREFIX = /^(Uncaught exception: |Exception in thread ".*?" )/;
 const EXCEPTION = /^(?:\w+\.)*(\w*(?:Error|Exception))\b(?: \[\w+\])?(?:: (.*))?$/;
 const PANIC = /^(panic|fatal error|a trap): (.*)/;
 const RUST_PANIC = /^thread '.*' (\(\d+\) )?panicked at .*:$/;
-/** Programs throw these for any reason, so only the message says which. */
+/** Programs throw these generic types for any reason, so only the message identifies the bug. */
 const PLAIN_TYPE = /^(panic|(Assertion|Runtime|IllegalState)?(Error|Exception))$/;
 const CAUSE = 'Caused by: ';
 const JSON_ERROR = /"(?:error|reason)":"((?:[^"\\]|\\.)+)"/;
@@ -34,7 +35,7 @@ interface Reason {
  * The symptom of a node that ended by itself. An exception has the same symptom whether or not it
  * came soon after a restart.
  *
- * @param kind for an end without an exception
+ * @param kind the kind to use if the node ended without an exception
  * @param isPlain whether to name only the innermost function, if there is one
  */
 export function nameCrash(
@@ -77,10 +78,10 @@ function nameLastLines(
   isPlain: boolean,
 ): Symptom {
   const lines = [thrown ?? '', ...output].flatMap((text) => text.split('\n'));
-  // The last words of a node that hangs are chance.
+  // The last log line of a node that hangs is arbitrary, so it is not used.
   const lastLine = hasExited ? findLastLine(lines, code) : undefined;
   const reason = findReason(lines);
-  // A node that has served may have survived the exceptions before its last words.
+  // A node that has served may have survived any exception that precedes its last message.
   const sinceAt = lastLine === undefined ? Infinity : lines.lastIndexOf(lastLine);
   const isThrown = reason !== null && (kind !== UNEXPECTED_EXIT || reason.at >= sinceAt);
   if (isThrown) return nameException(reason, lines, nodeNames, isPlain);
@@ -119,7 +120,7 @@ function nameException(
   return { ...common, detail: detail === undefined ? place : `${place} ${detail}` };
 }
 
-/** Nights have stored the short quote, so it stays wherever it has the words of the line. */
+/** Nights have stored the short quote, so it is kept whenever it includes the line's words. */
 function quoteFailedStart(line: string, nodeNames: NodeNames): string {
   const error = JSON_ERROR.exec(line)?.[1];
   const short = quoteWithoutValues(error ?? line, nodeNames);
@@ -127,7 +128,7 @@ function quoteFailedStart(line: string, nodeNames: NodeNames): string {
   return hasWords ? short : readKind(line, nodeNames);
 }
 
-/** The same for a node that traced why it stopped. `message` is what it traced. */
+/** The symptom of a node whose trace says why it stopped. `message` is the traced reason. */
 export function nameStop(kind: Symptom['kind'], message: string, nodeNames: NodeNames): Symptom {
   return withMessage(kind, message, nodeNames);
 }
@@ -146,7 +147,10 @@ function findTracebackEnd(lines: readonly string[]): Reason | null {
   return { type: EXCEPTION.exec(name)?.[1] ?? name, message: message.join(': '), at };
 }
 
-/** The first line names what was thrown. In a log, the last one has ended the node. */
+/**
+ * Prefers the first line, which names what was thrown. Otherwise takes the last exception in the
+ * log, because that one ended the node.
+ */
 function findReason(lines: readonly string[]): Reason | null {
   const reasons = lines.flatMap((line, at): Reason[] => {
     if (RUST_PANIC.test(line)) return [{ type: 'panic', message: lines[at + 1] ?? '', at }];

@@ -48,8 +48,8 @@ const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
 };
 
 /**
- * Finds how the bug of a run shows; null without a violation. A broken rule comes first, as the
- * likely cause of all else. Nights of older versions have named bugs by it, so its words never
+ * Finds the symptom of a run's bug; null without a violation. A broken rule takes priority, as the
+ * likely cause of all else. Older nights named bugs after this symptom, so its words must not
  * change.
  *
  * @param anomaly what the wrong answers are called, if they are the first finding
@@ -99,8 +99,8 @@ export function findSymptom(
 }
 
 /**
- * The plain symptom of each finding of a violation, each once. The rule that broke first leads, and
- * data that stay wrong come before passing answers.
+ * The plain symptom of each finding of a violation, without duplicates. The rule that broke first
+ * leads, and data that stay wrong come before temporary wrong answers.
  */
 export function listSymptoms(
   facts: RunFacts,
@@ -141,7 +141,7 @@ export function listSymptoms(
       case FAILED_RESTART:
       case OUTAGE:
         return [nameStall(finding, facts)];
-      // They have no group, so that a known bug of watches excuses no wrong answer.
+      // Watch symptoms have no group, so that a known watch bug cannot excuse a wrong answer.
       case 'wrong event':
       case 'silent watch':
       case 'failed watch':
@@ -155,7 +155,7 @@ export function listSymptoms(
   };
   const all: FoundSymptom[] = findings.flatMap((finding) =>
     name(finding).map((symptom) => {
-      // The name of all wrong answers together may come from another key than the first.
+      // The overall name of the wrong answers may come from a key other than the first.
       const own =
         counterexamples[anomalies?.each.findIndex((one) => one?.kind === symptom.kind) ?? -1];
       const shown = (finding.kind === 'counterexample' && own) || finding;

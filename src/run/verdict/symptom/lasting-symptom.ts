@@ -14,7 +14,7 @@ import { nameAnomalies } from './anomaly-symptom.ts';
 
 /** Data that were still wrong at the end of a run. */
 export interface LastingAnomaly {
-  /** Of its symptom. Never one that says only that a read was behind. */
+  /** The kind of its symptom. Never a kind that says only that a read was stale. */
   readonly kind: Symptom['kind'];
   readonly counterexample: CounterexampleSummary;
   readonly site: FailureSite;
@@ -22,8 +22,7 @@ export interface LastingAnomaly {
 
 /**
  * Finds out whether the data of a run with wrong answers stayed wrong. The check of a key stops at
- * its first wrong answer, which may be a passing one. So this checks only the writes and the last
- * reads.
+ * its first wrong answer, which may be temporary, so this checks only the writes and last reads.
  */
 export function findLastingAnomaly(
   records: RunRecords,
@@ -40,12 +39,12 @@ export function findLastingAnomaly(
     const site = locateAnswer(counterexample, records.history, records.run.config);
     return { ...toSymptom(counterexample.kind), counterexample, site };
   }
-  // A consistency spans all keys.
+  // A consistency model spans all keys, so the check cannot be limited to the violated ones.
   const keys = facts.check?.consistency ? null : new Set(all.map(({ key }) => key));
   const isSuspect = ({ key }: HistoryEvent) => !keys || keys.has(null) || keys.has(key ?? null);
   const pairs = pairEvents(records.history.filter(isSuspect));
   const reduced = { ...records, history: dropPassingAnswers(pairs, workload.reads, finalNs) };
-  // It decides whether a known bug excuses the run, so it gets as much time as the first check.
+  // This check decides whether a known bug explains the run, so it gets as much time as the first.
   const { check } = checkHistory(reduced, workload, limits);
   const [counterexample] = check?.counterexamples ?? [];
   if (counterexample === undefined) return null;
@@ -68,7 +67,7 @@ function dropPassingAnswers(
     if (!(f === TXN ? onlyReads(value) : reads.includes(f))) {
       writes.push(...(answer ? [call, answer] : [call]).map(dropWhatWasSeen));
     } else if (time >= finalNs && answer?.type === 'ok') {
-      // A driver does not say which node has answered, so any later answer replaces that one.
+      // A driver does not say which node answered, so any later answer replaces a driver's answer.
       lastReads.delete(JSON.stringify([key, value, null]));
       lastReads.set(JSON.stringify([key, value, answer.node]), [call, answer]);
     }

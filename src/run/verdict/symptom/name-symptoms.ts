@@ -21,7 +21,7 @@ export interface NamedSymptoms {
   readonly lastingSite: FailureSite | null | undefined;
 }
 
-/** Gives each finding of a judgement the name by which nights recognise it. */
+/** Gives each finding of a judgement the symptom by which nights recognise it. */
 export function nameSymptoms(
   records: RunRecords,
   gathered: GatheredFacts,

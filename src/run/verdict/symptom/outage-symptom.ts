@@ -7,9 +7,9 @@ import { leaderChanges } from '../../polling/leader-tracker.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import { findCommonestError } from '../service/service.ts';
 
-/** So often something must happen in a stall to count as repeating. */
+/** How often something must happen during a stall to count as repeating. */
 const MIN_REPEATS = 3;
-/** An outage lasts longer, even if it ends by itself. */
+/** Any outage lasts longer than this, even one that ends by itself. */
 const MIN_STALL_NS = 5e9;
 /** The errors that the harness records if a node gives no answer. */
 const NO_ANSWER = /^(timeout|no connection|connection lost|not sent)/;
@@ -32,7 +32,7 @@ export function findStall([startNs, endNs]: readonly [number, number]): Stall {
 /** What the checks know about an outage besides the records. */
 interface OutageContext {
   readonly reads: readonly string[];
-  /** As in `Outage`. */
+  /** The same as `Outage.span`. */
   readonly span?: Span | undefined;
   readonly healedNs: number;
   /** Missing unless the store was seen to be a Raft. */
@@ -83,7 +83,7 @@ function describeStall(
   }
   if (snapshots >= MIN_REPEATS) return 'while snapshots repeat';
 
-  // Followers may only say that they do not lead.
+  // Prefer the leader's errors, because followers may only answer that they are not the leader.
   const answers = history.filter(
     ({ node, error }) => (leader === null || node === leader) && !error?.startsWith('not sent'),
   );
