@@ -9,14 +9,14 @@ import type { WrongEvent } from '../../../checker/other-criteria/watches/wrong-e
 import type { InvariantName } from '../../invariants/finding.ts';
 
 /**
- * Timing decides which wrong answer of a family a mistake causes, so nights take them for one bug.
+ * Timing decides which wrong answer of a family a bug causes, so nights treat a family as one bug.
  * `missed`: a write is late, lost or out of order. `made up`: nobody wrote what was read.
  * `repeated`: a write took effect more often than its client was told.
  */
 export const ANSWER_FAMILIES = ['missed', 'made up', 'repeated'] as const;
 export type Family = (typeof ANSWER_FAMILIES)[number] | 'rule' | 'watch' | 'node' | 'service';
 
-/** Where the records have the moment and the operations of a failure. See `Failure`. */
+/** Which records hold the time and the operations of a failure. See `Failure`. */
 export type Proof =
   | 'answer'
   | 'cited'
@@ -29,7 +29,7 @@ export type Proof =
   | 'end';
 
 export interface FailureType {
-  /** What nights store, and name a bug after. It must never change. Default: the name */
+  /** The key that nights store and name a bug after. It must never change. Default: the name */
   readonly key?: string;
   readonly family: Family;
   /** What went wrong. It names no node, key or value. `…` stands for the wrong operations. */
@@ -337,7 +337,7 @@ export type FailureKey = {
   [Kind in FailureKind]: Catalogue[Kind] extends { key: infer Key } ? Key : Kind;
 }[FailureKind];
 
-/** A name that a store brings with it: the type of an exception, or a rule of its own. */
+/** A name that comes from the store: the type of an exception, or a rule of its own. */
 export type OwnName = string & { readonly isOwnName: true };
 
 /** The names of the failures that can have this proof. */
@@ -369,7 +369,7 @@ export function isStop(name: string): name is keyof typeof OF_STOPS {
   return Object.hasOwn(OF_STOPS, name);
 }
 
-/** What nights store of it. */
+/** The key under which nights store a rule. */
 export function getRuleKey(rule: string): FailureKey | OwnName {
   const kind = KINDS.find((known) => known === rule);
   return kind === undefined ? (rule as OwnName) : getKey(kind);

@@ -28,7 +28,7 @@ export interface CounterexampleSummary {
   readonly atNs: number;
   /** What the violating operation did, and why no linearization includes it. */
   readonly explanation: string;
-  /** The same in parts. Missing in runs of older versions. @internal */
+  /** The explanation, split into parts. Missing in runs of older versions. @internal */
   readonly statement?: Statement;
   /**
    * The longest partial linearization that was found: invoke indices, in the order of
@@ -43,7 +43,7 @@ export interface CounterexampleSummary {
   readonly conflictingOperations?: readonly number[];
   /** Whether the contradiction is known to need each of the `conflictingOperations`. */
   readonly minimal?: boolean;
-  /** What confirmed that they have no order, such as `brute force`. */
+  /** What confirmed that the conflicting operations have no valid order, such as `brute force`. */
   readonly refutedBy?: string;
   /** Invoke indices of operations that the explanation names as its proof. */
   readonly namedOperations?: readonly number[];
@@ -66,8 +66,8 @@ export interface CheckSummary {
   /** The limit that the check reached; null if none. */
   readonly exhausted: string | null;
   /**
-   * One for each key that has a violation, earliest first. But a run leads with a later one if that
-   * is as simple and has plainer values.
+   * One for each key that has a violation, earliest first. But a run moves a later counterexample
+   * to the front if it is equally simple and has plainer values.
    */
   readonly counterexamples: readonly CounterexampleSummary[];
 }
@@ -76,7 +76,7 @@ export interface CheckSummary {
  * Reduces the checker's result to what a verdict keeps of it.
  *
  * @param answeredAt when an operation was answered, by its id
- * @param isOfRun whether a run recorded the history. Then its reader needs no advice on recording
+ * @param isOfRun whether a run recorded the history. If so, hints about recording are left out
  */
 export function summarizeCheck(
   result: Result,
@@ -108,8 +108,8 @@ export function summarizeCheck(
 }
 
 /**
- * When clients first got a wrong answer or event. That need not be the violation that a run leads
- * with.
+ * When clients first got a wrong answer or event. That may be earlier than the violation that the
+ * run reports first.
  */
 export function findFirstViolationNs({
   check,

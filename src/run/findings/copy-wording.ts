@@ -3,8 +3,8 @@ import type { CopiedPath } from '../../contract/copied-path.ts';
 const MAX_NAMED = 5;
 
 /**
- * What a run has put in place of the user's files, in one phrase for copies and one for missing
- * paths.
+ * Describes what a run has substituted for the user's files: one phrase for copies, and one for
+ * missing paths.
  */
 export function describeCopies(copies: readonly CopiedPath[] = []): string[] {
   const existing = copies.filter(({ bytes }) => bytes !== null);
@@ -18,7 +18,7 @@ export function describeCopies(copies: readonly CopiedPath[] = []): string[] {
   ];
 }
 
-/** A partition does not cut what services share, so those come first. */
+/** Paths that services share come first, because a partition does not cut that channel. */
 function listPaths(copies: readonly CopiedPath[]): string {
   const named = copies
     .toSorted((a, b) => b.services.length - a.services.length)

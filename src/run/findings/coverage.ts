@@ -1,9 +1,9 @@
-/** The one record of what a run has tested, and the one rule for whether its pass counts. */
+/** Defines the record of what a run has tested, and the rule for whether a passing run counts. */
 
 /**
  * For each feature, how much of it was tested, or why it could not be. A feature is a kind of
- * fault, a rule of Raft, an optional function of the client, or one of those below. Nights store
- * these names.
+ * fault, a rule of Raft, an optional function of the client, or one of the constants below. Nights
+ * store these names.
  * @internal
  */
 export type Coverage = Readonly<Record<string, number | Gap>>;
@@ -11,17 +11,17 @@ export type Coverage = Readonly<Record<string, number | Gap>>;
 /** A feature that was not tested. @internal */
 interface Gap {
   readonly missing: string;
-  /** Set if runs could have it, but only if they ask for it. */
+  /** Set if runs can test the feature, but only when it is requested. */
   readonly isOptional?: true;
 }
 
 /** The least amount of each feature that a run must have. @internal */
 export type Needs = Readonly<Record<string, number>>;
 
-/** Its amount is the size of the largest value, in bytes. */
+/** The amount of this feature is the size of the largest value, in bytes. */
 export const LARGE_VALUES = 'large values';
 export const FAST_CLOCK = 'runs on a fast clock';
-/** Its amount is the number of steps from one release to the next. */
+/** The amount of this feature is the number of steps from one release to the next. */
 export const UPGRADE_STEPS = 'upgrade steps';
 /** Stands for the rules that have no cases of their own, and are checked whenever others are. */
 export const ANY_RULE = 'rules of Raft';
@@ -32,14 +32,17 @@ export function nameLogCheck(pattern: string): string {
   return `'${pattern}' in logFindings`;
 }
 
-/** What a run lacks. Its pass counts for a claim, a fix or a bisection only if that is nothing. */
+/**
+ * The needed features that a run lacks. A passing run counts towards a claim, a fix or a bisection
+ * only if this list is empty.
+ */
 export function listLacking(coverage: Coverage, needs: Needs): readonly string[] {
   return Object.entries(needs)
     .filter(([feature, needed]) => (getAmount(coverage, feature) ?? 0) < needed)
     .map(([feature]) => feature);
 }
 
-/** Needs each of these features once. */
+/** Requires an amount of 1 for each of these features. */
 export function needEach(features: readonly string[]): Needs {
   return Object.fromEntries(features.map((feature) => [feature, 1]));
 }
@@ -70,7 +73,8 @@ export function markMissing(
 }
 
 /**
- * What several runs have covered: the most of each feature, or the first reason why it is missing.
+ * Merges the coverage of several runs: the highest amount of each feature, or else the first reason
+ * why it is missing.
  */
 export function joinCoverage(...all: readonly (Coverage | undefined)[]): Coverage {
   const joined: Record<string, Coverage[string]> = {};

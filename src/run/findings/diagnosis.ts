@@ -4,15 +4,15 @@
  */
 
 /**
- * The file in a run's folder that has its diagnosis. It is written with the report, and like that
- * can be made again.
+ * The file in a run's folder that holds its diagnosis. It is written with the report and, like the
+ * report, can be regenerated.
  */
 export const DIAGNOSIS_FILE = 'diagnosis.json';
 
-/** A longer call does not move the answers of the others to the right. */
+/** Calls longer than this many characters are ignored when the answers are aligned. */
 const MAX_ALIGNED = 32;
 
-/** The one account of a failure. All its text is safe to print. @internal */
+/** The description of a failure that all outputs share. All its text is safe to print. @internal */
 export interface Diagnosis {
   /** Such as `stale read`. */
   readonly kind: string;
@@ -23,30 +23,29 @@ export interface Diagnosis {
   /** The numbered steps contradict each other. The last one is numbered. */
   readonly steps: readonly DiagnosisStep[];
   /**
-   * Missing unless recorded events point at one. `Expected` if a setting of the run allows the
-   * failure.
+   * Missing unless recorded events point to a cause. The label is `Expected` if a setting of the
+   * run allows the failure.
    */
   readonly cause?: { readonly label: 'Probable cause' | 'Expected'; readonly text: string };
-  /** The best first. */
+  /** The best evidence comes first. */
   readonly evidence: readonly DiagnosisEvidence[];
-  /**
-   * The faults without which it does not happen, as far as shrinking has shown. Missing for a
-   * history.
-   */
+  /** The faults that the failure needs, as far as shrinking has shown. Missing for a history. */
   readonly needs?: string;
   readonly next?: NextCommand;
 }
 
 /**
- * An operation or an event of the failure. Without a number: a fault, an exit or a new leader
- * between them.
+ * An operation or an event of the failure. A step without a number is a fault, an exit or a new
+ * leader between the numbered steps.
  * @internal
  */
 export interface DiagnosisStep {
   readonly number?: number;
   readonly time: string;
   readonly what: string;
-  /** Only for an operation. If it is wrong, with the answer that the earlier steps allow. */
+  /**
+   * Only for an operation. A wrong answer is shown with the answer that the earlier steps allow.
+   */
   readonly answer?: string;
   /** Such as its node, and why it comes after another step. */
   readonly note?: string;
@@ -55,7 +54,7 @@ export interface DiagnosisStep {
   readonly isWrong?: true;
   /** The group of a fault, for its colour. */
   readonly group?: string;
-  /** The event that it is in the run's report. */
+  /** The corresponding event in the run's report. */
   readonly event?: string;
 }
 
@@ -72,7 +71,7 @@ export interface EvidenceLine {
   readonly label?: string;
   readonly text: string;
   readonly isMarked?: true;
-  /** The event that it is in the run's report. */
+  /** The corresponding event in the run's report. */
   readonly event?: string;
 }
 
@@ -83,7 +82,7 @@ export interface NextCommand {
   readonly command: string;
 }
 
-/** The steps as the lines of a table. The wrong one has a cross. */
+/** Formats the steps as the lines of a table. The wrong step is marked with a cross. */
 export function formatSteps({ steps }: Pick<Diagnosis, 'steps'>): readonly string[] {
   const operations = steps.filter(({ answer }) => answer !== undefined);
   const timeWidth = Math.max(...steps.map(({ time }) => time.length));
@@ -114,8 +113,8 @@ export function formatHeadline({ kind, broken = kind, title }: Diagnosis): strin
 }
 
 /**
- * The lines below the headline, without the last two parts, for outputs that go on with a search or
- * with commands of their own.
+ * The lines below the headline, without `needs` and `next`, for outputs that continue with a search
+ * or with commands of their own.
  */
 export function formatAccount(diagnosis: Diagnosis): readonly string[] {
   const { cause, evidence } = diagnosis;

@@ -12,8 +12,8 @@ import type { Span } from './finding.ts';
 const MAX_STOPS = 3;
 
 /**
- * A store that works has a leader long before this time, or so many election timeouts if that is
- * longer.
+ * A working store has a leader long before `minMs`, or before `elections` election timeouts if that
+ * is longer.
  */
 const RECOVERY = { minMs: 5000, elections: 5 };
 
@@ -23,8 +23,8 @@ export function findRecoveryMs(electionTimeoutMs: number): number {
 
 /**
  * Where and when a run first went wrong, for pages, nights, shrinking and `share`. `shownNs` is the
- * moment of the failure that its verdict leads with, which may be a later and plainer one. All are
- * the end of a run that passed.
+ * time of the failure that the verdict reports first, which may be a later and plainer one. For a
+ * run that passed, all times are the end of the run.
  *
  * @param history without it, an outage is placed at the end of the run
  */
@@ -87,9 +87,9 @@ function locateOutage(
 }
 
 /**
- * The longest time without a successful write.
+ * The longest period without a successful write.
  *
- * @param outage only a time that overlaps it counts. Default: the whole run
+ * @param outage only a period that overlaps this span counts. Default: the whole run
  */
 export function findLongestPause(
   history: readonly HistoryEvent[],
@@ -106,7 +106,7 @@ export function findLongestPause(
   return longest;
 }
 
-/** The same for one wrong answer. One that came through a proxy or a driver names no node. */
+/** Locates one wrong answer. An answer that came through a proxy or a driver blames no node. */
 export function locateAnswer(
   { violatingOperation, conflictingOperations = [], atNs }: CounterexampleSummary,
   history: readonly HistoryEvent[],
@@ -126,7 +126,7 @@ export function locateAnswer(
   };
 }
 
-/** The last stops and strikes of the guilty nodes, or of all nodes if none is known. */
+/** The last faults and strikes that stopped the blamed nodes, or any node if none is blamed. */
 export function listLastStops(
   faults: VerdictFile['faults'],
   site: FailureSite,

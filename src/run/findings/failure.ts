@@ -15,7 +15,7 @@ export type Failure = {
   readonly statement: Statement;
 } & (
   | { [P in Proof]: { readonly kind: P } & ProofFacts[P] }[Proof]
-  /** It is no violation, or an older run has stored only its sentence. */
+  /** The finding is not a violation, or an older run has stored only its sentence. */
   | { readonly kind: 'other' }
 );
 
@@ -28,7 +28,7 @@ export type ProvenFailure = {
   };
 }[Proof];
 
-/** What leads to the moment and the operations of a failure. */
+/** For each kind of proof, the facts that locate the time and the operations of a failure. */
 interface ProofFacts {
   /** The first counterexample of the check has the operations. */
   readonly answer: unknown;
@@ -42,7 +42,7 @@ interface ProofFacts {
   readonly outage: Pick<Outage, 'of' | 'span'>;
   readonly exit: Exit;
   readonly log: { readonly node: number; readonly atNs: number; readonly text: string };
-  /** It shows in the time from the healing of the last fault to the end of the run. */
+  /** The failure appears between the healing of the last fault and the end of the run. */
   readonly end: unknown;
 }
 

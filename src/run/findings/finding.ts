@@ -28,7 +28,7 @@ export type ViolationFinding =
       readonly name: string;
       readonly detail: string;
       readonly statement?: Statement | undefined;
-      /** Set if all wrong answers are final ones of a store that may lag for some time. */
+      /** Set if all wrong answers come from the final reads of a store that is allowed to lag. */
       readonly isAtDeadline?: boolean;
     }
   | {
@@ -58,7 +58,7 @@ export type ViolationFinding =
   | DeadNode
   | ({ readonly kind: typeof LOG_FINDING; readonly name: string } & LoggedLine);
 
-/** The first of the lines in the nodes' logs that differ only in their values. @internal */
+/** The first of a group of log lines that differ only in their values. @internal */
 export interface LoggedLine {
   readonly node: number;
   readonly atNs: number;
@@ -66,9 +66,9 @@ export interface LoggedLine {
   /** How many such lines there are, and who has printed them. */
   readonly count: number;
   readonly nodes: readonly number[];
-  /** Set if its level is worse than that of an error. */
+  /** Set if the line's log level is more severe than error. */
   readonly isCritical?: true;
-  /** The one of `logFindings` that it matches. */
+  /** The pattern in `logFindings` that the line matches. */
   readonly pattern?: string;
 }
 
@@ -98,7 +98,7 @@ export interface DoubtedFinding {
   readonly speed: number | undefined;
 }
 
-/** A time on the run's clock. @internal */
+/** A period on the run's clock. @internal */
 export interface Span {
   readonly fromNs: number;
   readonly toNs: number;
@@ -109,12 +109,14 @@ export interface Outage {
   /** What clients waited for in vain. */
   readonly of: 'writes' | 'reads' | 'convergence';
   /**
-   * Missing if nothing worked for a whole wait. `partial`: it lasted, but other operations
-   * succeeded.
+   * Missing if nothing worked for a whole wait. `partial`: the outage lasted, but other operations
+   * may have succeeded. `over`: the store recovered from it.
    */
   readonly course?: 'over' | 'partial';
   readonly hasEnded?: true;
-  /** When the store had no excuse for it. Missing for the final reads, and for a bare majority. */
+  /**
+   * The period in which no fault excused it. Missing for the final reads and for a bare majority.
+   */
   readonly span?: Span;
   readonly detail: Words;
 }
@@ -125,7 +127,7 @@ export interface DeadNode {
   readonly node: number;
   readonly atNs?: number | undefined;
   readonly end: NodeEnd;
-  /** The same as one text. */
+  /** A description of `end`, as one text. */
   readonly detail: string;
   /** The faults that had stopped it: `after fault f3 (crash)`. */
   readonly after?: string | undefined;
@@ -183,7 +185,7 @@ export type GapFinding =
       readonly okReads: number;
       readonly okWrites: number;
       readonly needed: number;
-      /** Only for the warm-up: how long it waited for them, and its most frequent error. */
+      /** Only for the warm-up: how long it waited for operations, and their most frequent error. */
       readonly waitedNs?: number;
       readonly error?: string | undefined;
     }
@@ -259,7 +261,7 @@ export interface TimeoutsFinding {
   readonly phase?: 'warm-up';
 }
 
-/** The fields of a check's summary that a finding is worded from. */
+/** The fields of a check's summary that the sentence of a finding needs. */
 interface PartialCheck extends Promised {
   readonly verdict: string;
   readonly operations: number;
@@ -321,7 +323,7 @@ export function isRuleInDoubt(key: string | undefined): boolean {
   return key?.endsWith(SEEMED_BROKEN) === true;
 }
 
-/** Whether a trace finding names an invariant. The others say how a node stopped by itself. */
+/** Whether a trace finding names an invariant, as opposed to a reason why a node stopped itself. */
 export function isInvariant(name: string): boolean {
   return !isStop(name);
 }

@@ -3,7 +3,7 @@ import { describeFewSyncs } from '../../contract/crash-points.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { describeLifeEvent } from './life-wording.ts';
 
-/** Of one night. A panic may have a new message in each run. */
+/** The limit for one night. It is needed because a panic may have a new message in each run. */
 export const MAX_INCIDENTS = 20;
 
 const EXCUSED_CRASH = 'excused crash';
@@ -19,7 +19,7 @@ export interface Incident {
   readonly sentence: string;
 }
 
-/** Whether it is an exit that a fault explains. */
+/** Whether an incident is an exit that a fault explains. */
 export function isExcusedCrash({ what }: Pick<Incident, 'what'>): boolean {
   return what.startsWith(EXCUSED_CRASH);
 }

@@ -1,4 +1,4 @@
-/** Words the starts and exits of nodes, for logs, the terminal and pages. */
+/** Describes the starts and exits of nodes, for logs, the terminal and pages. */
 import { plural } from '../../../checker/plural.ts';
 import type { Accident, Excuse } from '../../base/blame.ts';
 import { describeCode } from '../../base/exits/exit-errors.ts';
@@ -41,7 +41,7 @@ export function describeLifeEvent({ event, code = 0, judgement }: LifeEvent): st
   return `${describeCode(code)} (${reason})`;
 }
 
-/** The exits that are no finding, with one phrase for those of a node that are alike. */
+/** Describes the exits that are not findings. Similar exits of a node share one phrase. */
 export function describeExits({ lives = [] }: Pick<VerdictFile, 'lives'>): readonly string[] {
   const exits = lives.filter((life) => life.event === 'exit' && life.judgement?.kind !== 'finding');
   const texts = exits.map((exit) => `${exit.name} ${describeLifeEvent(exit)}`);

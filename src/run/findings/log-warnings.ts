@@ -2,7 +2,7 @@ import { readKind } from '../../base/logs/lines.ts';
 import type { NodeNames } from '../../base/network.ts';
 import type { VerdictFile } from '../records/results.ts';
 
-/** Of one night. */
+/** The limit for one night. */
 const MAX_WARNINGS = 30;
 
 /**
@@ -38,8 +38,8 @@ export function listLogWarnings(
 }
 
 /**
- * Adds up those of one kind. Critical ones come first, and then rare ones, because faults cause the
- * common ones.
+ * Merges warnings of the same kind. Critical warnings come first, and then rare ones, because
+ * faults cause the common ones.
  */
 export function joinLogWarnings(all: readonly LogWarning[]): readonly LogWarning[] {
   const joined = new Map<string, LogWarning>();

@@ -8,7 +8,10 @@ const REASONS = {
   'no address': "'outside' lists it, but neither this machine nor Docker knows its address",
 } as const;
 
-/** What left a run or tried to, in one phrase for each sender and outcome. Refusals come first. */
+/**
+ * Describes the connections that left a run or tried to, in one phrase for each sender and outcome.
+ * Refusals come first.
+ */
 export function describeOutside(connections: readonly OutsideConnection[]): string[] {
   const refusals = Object.keys(REASONS) as (keyof typeof REASONS)[];
   return [...refusals, undefined].flatMap((refusal) => {

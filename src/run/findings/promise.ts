@@ -14,7 +14,7 @@ export interface Promised {
   readonly guarantee?: string | undefined;
 }
 
-/** How terminal, pages and JUnit files speak of what a history had to satisfy. */
+/** How the terminal, pages and JUnit files describe what a history had to satisfy. */
 export interface PromiseWords {
   /** `linearizable`, `serializable`, `no element is lost` */
   readonly name: string;

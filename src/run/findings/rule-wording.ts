@@ -36,7 +36,7 @@ export function listRulesWithoutCase(cases: CasesByRule): readonly string[] {
   return RULE_NAMES.filter((rule) => cases[rule]?.decided === 0 && cases[rule].blind === 0);
 }
 
-/** One phrase for each cause of blindness, with the rules for which it was the main one. */
+/** One phrase for each reason why cases could not be decided, with the rules it mainly affected. */
 export function describeBlindness(cases: CasesByRule): readonly string[] {
   const byCause = new Map<string, readonly string[]>();
   for (const rule of RULE_NAMES) {

@@ -12,9 +12,9 @@ export type Sign = Pick<
 >;
 
 /**
- * Whether a failure that is known accounts for one that was found. Equal symptoms are the same
- * failure. So are the wrong answers of one family and one version, because timing decides what they
- * are called. But a passing answer never accounts for data that stay wrong.
+ * Whether a known failure accounts for a newly found one. Equal symptoms are the same failure. So
+ * are wrong answers of one family on the same version, because timing decides what they are called.
+ * But a temporary wrong answer never accounts for data that stay wrong.
  */
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
   const isWorse = isLastingLoss(found) && known.isLasting !== true;
@@ -47,7 +47,7 @@ export function isLastingLoss(sign: Sign): boolean {
   return sign.isLasting === true && findFamily(sign) === 'missed';
 }
 
-/** Whether both are wrong answers of one family, or one of them does not tell its family. */
+/** Whether both are wrong answers, and they share a family or one is too vague to have a family. */
 export function mayBeSameAnswer(a: Sign, b: Sign): boolean {
   const areAnswers = a.group === 'answer' && b.group === 'answer';
   return isSameFamily(a, b) || (areAnswers && (isVague(a) || isVague(b)));
@@ -68,8 +68,8 @@ export function omitEchoes<S extends Sign>(symptoms: readonly S[]): readonly S[]
 }
 
 /**
- * Whether a run with these symptoms can stand for a failure on the same version: whoever knew that
- * run would learn nothing new from the failure.
+ * Whether a run with these symptoms can represent a failure on the same version, which is so if one
+ * of the symptoms accounts for the failure.
  */
 export function standsFor(symptoms: readonly Sign[], failure: Sign): boolean {
   return symptoms.some((symptom) => accountsFor(symptom, failure, true));

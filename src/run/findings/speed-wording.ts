@@ -1,7 +1,7 @@
 import type { VerdictFile } from '../records/results.ts';
 
 /**
- * What the speed of a run means for its verdict, as sentences. Null if it was planned in true time.
+ * What the speed of a run means for its verdict, as sentences. Null if no faster clock was planned.
  */
 export function describeSpeed({
   speed,

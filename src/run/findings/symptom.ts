@@ -20,44 +20,44 @@ export interface Symptom {
   /** What distinguishes bugs of this kind, as a phrase that follows it: `in onVote, handle`. */
   readonly detail?: string;
   /**
-   * The store's function that has thrown or panicked. It is part of a name, but tells no symptoms
-   * apart.
+   * The store's function that threw or panicked. It is part of a bug's name, but is ignored when
+   * symptoms are compared.
    */
   readonly thrownIn?: string;
   /**
-   * What the last lines of the log alone would have made of an exit. Stored bugs and `knownBugs`
-   * may know it by that.
+   * The symptom that an exit would get from the last lines of the log alone. Stored bugs and
+   * `knownBugs` may still use that symptom.
    */
   readonly formerly?: Symptom;
   /**
-   * What it would be if no secret were masked in the words of the store. Stored bugs and
-   * `knownBugs` may know it by that. It has only a hash of its detail, which may hold the secret.
+   * The symptom without masking secrets in the store's output. Stored bugs and `knownBugs` may
+   * still use that symptom. Only a hash of the detail is kept, because it may hold the secret.
    */
   readonly unmasked?: Pick<Symptom, 'kind' | 'thrownIn'> & { readonly hash: string | undefined };
 }
 
 /**
- * The symptom by which nights know one finding: the kind of anomaly, the rule, or the type of an
- * exception with its innermost function. They derive names from it, so its words never change.
+ * The symptom by which nights identify one finding: the kind of anomaly, the rule, or the type of
+ * an exception with its innermost function. Bug names derive from it, so its words must not change.
  * @internal
  */
 export interface FoundSymptom extends Symptom {
-  /** One mistake shows as many wrong answers, or as many broken rules. */
+  /** Groups related symptoms, because one bug can cause many wrong answers or break many rules. */
   readonly group?: 'answer' | 'rule';
   /**
-   * Set if the data were still wrong at the end. A bug of passing wrong answers does not cover
-   * that.
+   * Set if the data were still wrong at the end. A bug with only temporary wrong answers does not
+   * cover such a symptom.
    */
   readonly isLasting?: true;
-  /** What older versions called this wrong answer. Stored bugs and `knownBugs` may know it by that. */
+  /** What older versions called this wrong answer. Stored bugs and `knownBugs` may still use it. */
   readonly formerKind?: Symptom['kind'];
   /** Set for an exit that has not ended its run, because the night had seen it already. */
   readonly isKnown?: true;
   /** The key of the finding. */
   readonly what: string;
-  /** The feature of `Coverage` without which no run can show it. */
+  /** The `Coverage` feature that a run needs in order to show this symptom. */
   readonly check?: string;
-  /** Its sentence, unless it is the first finding of its run. */
+  /** The finding's sentence. Missing for the first finding of a run. */
   readonly reason?: string;
 }
 
@@ -74,7 +74,7 @@ export function toSymptom(name: string | undefined): Symptom {
   return { kind: getKey(kind) };
 }
 
-/** A kind that the catalogue need not have: a store has printed it, or an older version stored it. */
+/** A kind that need not be in the catalogue, because it comes from a store or an older version. */
 export function toOwnKind(name: string): Symptom['kind'] {
   return name as OwnName;
 }
@@ -97,7 +97,8 @@ export function formatSymptom({ kind, detail }: Symptom): string {
 }
 
 /**
- * A write that clients had seen may never have been acknowledged, so that detail is on the badge.
+ * The name on a symptom's badge. A lost write keeps its detail, because a write that clients had
+ * seen may never have been acknowledged.
  */
 export function nameBadge(symptom: Symptom): string {
   if (symptom.kind === 'lost write') return formatSymptom(symptom);
@@ -105,16 +106,16 @@ export function nameBadge(symptom: Symptom): string {
   return kind === undefined ? symptom.kind : getName(kind);
 }
 
-/** The few digits of a symptom's detail that the name of its bug has. */
+/** The short hash of a symptom's detail that appears in the name of its bug. */
 export function hashDetail({ detail }: Symptom): string | undefined {
   if (detail === undefined) return undefined;
   return createHash('sha256').update(JSON.stringify(detail)).digest('hex').slice(0, 4);
 }
 
 /**
- * Names a symptom by the words of a store, in which secrets are masked, and adds `unmasked`.
+ * Builds a symptom from the store's output, in which secrets are masked, and adds `unmasked`.
  *
- * @param name must pass those words through `read`
+ * @param name builds the symptom. It must pass the store's output through `read`
  */
 export function nameByWords(name: (read: (text: string) => string) => Symptom): Symptom {
   const [masked, printed] = [name((text) => text), name(unmaskSecrets)];

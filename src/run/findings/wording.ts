@@ -8,7 +8,7 @@ export function describeOtherRestarts(count: number, nodes: readonly NodeFacts[]
   return `something else caused ${plural(count, 'restart')}${why}`;
 }
 
-/** What the simulator did not give the nodes. Any verdict may be due to that. */
+/** Describes what the simulator refused the nodes. Any verdict may be due to those refusals. */
 export function describeRefusals(refusals: readonly string[]): string {
   return `refused ${refusals.join(', ')}, so the nodes ran without ${inflect(refusals.length, 'it', 'them')}; their logs show where`;
 }

@@ -1,15 +1,16 @@
 import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 
-/** If no write is under way for longer, the clients have stopped trying. */
+/** If no write is pending for longer than this, the clients have stopped trying. */
 const MAX_IDLE_NS = 1e9;
 
 /** A time in which clients tried to write, and no write was answered. @internal */
 export type WritePause = readonly [fromNs: number, toNs: number];
 
 /**
- * Lists each time from the call of a write, or from the last answer if others were under way, until
- * the next answer. A cas that found another value was answered.
+ * Lists the periods in which clients waited for a write to be answered. A period starts at a
+ * write's call, or at the last answer if other writes were pending, and ends at the next answer. A
+ * cas that failed with a mismatch counts as answered.
  *
  * @param reads the operations that change nothing
  */

@@ -1,6 +1,6 @@
 /**
- * What wrong answers point at. This needs only the history, so it works for every store. Each cause
- * cites the answers that it rests on. If they fit several causes, there is no advice.
+ * Infers the probable cause of wrong answers. This needs only the history, so it works for every
+ * store. Each cause cites its supporting answers. If they fit several causes, there is no advice.
  */
 import type { Json } from '../../../../checker/core/history/event.ts';
 import { isList, sameJson } from '../../../../checker/core/history/json.ts';
@@ -51,11 +51,11 @@ export function aboutAnswer(advice: Advice, { index }: HistoryEvent): Advice {
 }
 
 /**
- * For a violation that would be none if a failed operation took effect. Almost any refused write
- * could explain a failed comparison, so this needs an answer that shows the operation's value.
+ * Advice for a violation that would disappear if a failed operation had taken effect. Almost any
+ * refused write could explain a failed comparison, so an answer must show the operation's value.
  *
- * @param errors the answers to such operations
- * @param answers those that contradict each other
+ * @param errors the answers to such failed operations
+ * @param answers the answers that contradict each other
  */
 export function adviseOnError(
   errors: readonly HistoryEvent[],
@@ -94,10 +94,10 @@ export function adviseOnOrder(
 }
 
 /**
- * For an answer that lacks a write, or has an element twice.
+ * Advice for an answer that lacks a write, or has an element twice.
  *
- * @param problems of its key
- * @param anomaly what all answers of the history amount to
+ * @param problems the problems of the answer's key
+ * @param anomaly the name for all wrong answers of the history together
  */
 export function adviseOnAnswer(
   wrong: HistoryEvent,
@@ -132,9 +132,12 @@ function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
   return aboutAnswer(cite('old copy', READ_RULE, look, answer), miss.sighting.answer);
 }
 
-/** A node that lags, or believes that it still leads, can give any number of old answers. */
+/**
+ * Reports a loss only if the node that acknowledged the write lacks it too, because a node that
+ * lags, or believes that it still leads, can give any number of old answers.
+ */
 function adviseOnLoss(miss: Miss, all: readonly Miss[], { nodeNames }: Wording): Advice | null {
-  // A store that takes 0, "" or false for no value gives the same answer.
+  // A store that treats 0, "" or false as no value would give the same answer without a loss.
   if (miss.missed.some(({ value }) => value !== null && !value)) return null;
   for (const write of miss.missed) {
     const { node, type } = write.answer ?? {};
@@ -151,7 +154,7 @@ function nameWritten(value: Json): string {
   return value === null ? 'the delete' : valueText(value);
 }
 
-/** If the last of these answers is that of a read: the last write before it that it lacks. */
+/** If the last of these answers comes from a read, returns the last earlier write that it lacks. */
 export function findMissedWrite(
   answers: readonly HistoryEvent[],
   reads: readonly string[],

@@ -60,7 +60,7 @@ export const ONLY_ANSWERS: AnomalyContext = {
 
 /**
  * Names the anomaly that explains most of what is wrong with the keys of a run. A write that reads
- * have missed is called late or lost only if the records prove which.
+ * have missed is classified as late or lost only if the records prove which it is.
  */
 export function nameProblems(problems: readonly KeyProblems[], context: AnomalyContext): Symptom {
   const { finalNs, repeats, leaders, replicas, isolations } = context;
@@ -77,7 +77,7 @@ export function nameProblems(problems: readonly KeyProblems[], context: AnomalyC
   const isLasting = connected.some(
     (miss) => (isCas(miss) || isFinalRead(miss, finalNs)) && isConfirmed(miss, misses),
   );
-  // Without a read that agrees, a cas may just have compared wrongly.
+  // Unless a read misses a write too, a cas may just have compared wrongly.
   const isRead = !misses.every(isCas);
   if (isRead && isSeen && isLasting) return { ...LOST_WRITE, detail: 'that clients had seen' };
   const failed = problems.flatMap((key) => key.failed);
@@ -109,12 +109,12 @@ export function lacksSeenWrite({ missed }: Miss): boolean {
   return missed.some(({ sightings }) => sightings.length > 0);
 }
 
-/** Nobody knows whether such a write has reappeared. */
+/** If a missed write shares its value with another write, nobody can tell whether it reappeared. */
 export function lacksSharedValue({ missed }: Miss): boolean {
   return missed.some(({ isShared }) => isShared);
 }
 
-/** One wrong read is all that a rare stale read leaves, so a loss needs a cas or a second answer. */
+/** A rare stale read leaves just one wrong answer, so a loss needs a cas or a second answer. */
 export function isConfirmed(miss: Miss, misses: readonly Miss[]): boolean {
   const sharesWrite = (other: Miss) => other.missed.some((write) => miss.missed.includes(write));
   return isCas(miss) || misses.some((other) => other !== miss && sharesWrite(other));
@@ -146,7 +146,7 @@ function isFinalRead({ sighting: { call, isLast } }: Miss, finalNs: number): boo
 
 function nameStaleReads(misses: readonly Miss[], leaders: readonly LeaderRecord[]): Symptom {
   const isFromOther = ({ sighting: { answer } }: Miss) => {
-    // The observer may see a new leader only at its next look.
+    // The observer may notice a new leader only at its next poll.
     const untilNs = (answer.time ?? 0) + POLL_INTERVAL_MS * NS_PER_MS;
     const leader = leaders.findLast(({ atNs }) => atNs <= untilNs);
     return leader !== undefined && answer.node !== undefined && answer.node !== leader.node;

@@ -7,7 +7,7 @@ import type { EventPair } from '../../../../workloads/pair-events.ts';
 interface Sighting {
   readonly call: HistoryEvent;
   readonly answer: HistoryEvent;
-  /** The value of a register, or the elements of a list, and how often it has each. */
+  /** The value of a register, or the elements of a list, each with its number of occurrences. */
   readonly shown: ReadonlyMap<JsonKey, number>;
   /** Whether its node has given no later answer that shows the value. */
   readonly isLast: boolean;
@@ -21,7 +21,7 @@ interface Write extends EventPair {
   readonly sightings: readonly Sighting[];
   /** Whether another write has the same value, so that nobody knows who has seen this one. */
   readonly isShared: boolean;
-  /** The position in the history from which it had certainly taken effect, or Infinity. */
+  /** The history index by which the write had certainly taken effect, or Infinity. */
   readonly doneAt: number;
 }
 
@@ -51,7 +51,7 @@ const ADDS = ['append', 'add'];
  * Compares each answer for a register or a list with the writes before it. Unlike the checker, this
  * goes on after the first contradiction, but it does not find all of them.
  *
- * @param pairs of one key
+ * @param pairs the operations on one key
  */
 export function findKeyProblems(
   pairs: readonly EventPair[],
@@ -59,7 +59,7 @@ export function findKeyProblems(
 ): KeyProblems {
   const isListKey = pairs.some(({ call }) => ADDS.includes(call.f));
   const listParts = (value: Json) => (isListKey && isList(value) ? value : [value]);
-  // Some stores append to a text.
+  // Some stores append to a string instead of a list.
   const pieces = pairs.flatMap(({ call: { f, value } }) =>
     isListKey && !reads.includes(f) && typeof value === 'string' ? value : [],
   );
@@ -124,7 +124,7 @@ export function findKeyProblems(
   };
 }
 
-/** The answers to later calls that show a write which this one lacks, earliest first. */
+/** The answers to later calls that show one of the missed writes, earliest first. */
 export function listLaterSightings({
   sighting,
   missed,

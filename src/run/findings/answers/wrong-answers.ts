@@ -6,9 +6,9 @@ import { formatSeconds } from '../../../base/time.ts';
 import type { WrongAnswerFinding } from '../finding.ts';
 
 /**
- * Answers that no correct store gives. Of each kind, only the first is listed.
+ * Finds answers that no correct store gives. Only the first of each kind is listed.
  *
- * @param impossibleErrors why a client cannot get these errors
+ * @param impossibleErrors for each error, why a client cannot get it
  */
 export function wrongAnswers(
   history: readonly HistoryEvent[],

@@ -1,15 +1,15 @@
 import type { Doubt } from '../../../base/blame.ts';
 import type { FindingKind } from './kind.ts';
 
-/** A doubt is about another finding, and adds to its key and its words. */
+/** A doubt wraps another finding, and extends that finding's key and sentence. */
 interface DoubtKind extends Pick<FindingKind<never>, 'advice'> {
-  /** It follows the other key, and must never change. */
+  /** Appended to the wrapped finding's key. It must never change. */
   readonly key: string;
-  /** They come before the other words. … stands for the run's speed. */
+  /** Precedes the wrapped finding's sentence. … stands for the run's speed. */
   readonly says: string;
 }
 
-/** Why a store may not be to blame for a stall, and how its author finds out. */
+/** Why a store may not be to blame for a stall, and how the store's author can find out. */
 export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
   'unclear exit': {
     key: 'beside a faulty disk',

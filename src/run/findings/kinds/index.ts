@@ -51,13 +51,13 @@ function describeCause({ kind, speed }: DoubtedFinding): string {
   return DOUBTS[kind].says.replace('…', `${speed}`);
 }
 
-/** What to do about a reason for which a run proves nothing, in whole sentences. */
+/** Advice, in whole sentences, for a kind of finding that keeps a run from proving anything. */
 export function adviseOn(kind: FindingLabel['kind']): string {
   const kinds: Readonly<Record<string, { advice: string }>> = { ...ERRORS, ...GAPS, ...DOUBTS };
   return kinds[kind]?.advice ?? 'Run it again, with a longer --duration or another --seed.';
 }
 
-/** A finding as pages show it. One that is in doubt keeps its picture, but has no name. */
+/** Converts a finding to the form that pages show. A doubt keeps its picture, but has no name. */
 export function toFailure(finding: Finding): Failure {
   if ('finding' in finding) {
     const { name, statement: seen, ...facts } = toFailure(finding.finding);

@@ -14,13 +14,13 @@ export interface FindingKind<F> {
   /** Nights store keys, so a key must never change, even if the words do. See `dropDetails`. */
   readonly key: string | ((finding: F) => string);
   word(finding: F): Words;
-  /** For the manual: words that its sentence always has, with … for what varies. */
+  /** For the manual: the fixed words of the finding's sentence, with … for what varies. */
   readonly says?: string;
-  /** For the manual, if there are no such words: what its sentence names. */
+  /** For the manual, if the sentence has no fixed words: what the sentence names. */
   readonly names?: string;
   /** What to do next, in whole sentences. */
   readonly advice: string;
-  /** The page with more, relative to `docs/reference/`. */
+  /** The docs page with more details, relative to `docs/reference/`. */
   readonly guide?: string;
 }
 
@@ -34,12 +34,12 @@ export type FindingKinds<F extends Finding> = {
   readonly [Kind in F['kind']]: FindingKind<F & { readonly kind: Kind }>;
 };
 
-/** A claim, and what a page shows below it. */
+/** Joins a claim to its proof, which a page shows below the claim. */
 export function join(claim: Words, joint: string, proof: Words): Phrase {
   return phrase`${claim}${asProof(joint, proof)}`;
 }
 
-/** Words after the name of their kind, which a page shows as a badge. */
+/** Prefixes a sentence with the name of its kind, which a page shows as a badge. */
 export function label(name: string, words: Words): Phrase {
   return phrase`${aside(`${name}: `)}${words}`;
 }
