@@ -1,4 +1,5 @@
 import type { HistoryEvent, Json } from '../checker/core/history/event.ts';
+import { onlyReads, TXN } from '../checker/core/history/steps.ts';
 import type { OperationSpec } from '../checker/core/models/operation-table.ts';
 import type { WrongAnswer } from '../checker/other-criteria/guarantees/guarantee-model.ts';
 import type { WatchEnd, WatchItem } from '../checker/other-criteria/watches/records.ts';
@@ -220,4 +221,16 @@ export interface Workload {
    * operations as they are.
    */
   client?(store: Session, process: number): Session;
+}
+
+/**
+ * Whether an operation only reads, which is also true of a transaction without a write.
+ *
+ * @param reads the `reads` of its workload
+ */
+export function isRead(
+  { f, value }: { readonly f: string; readonly value?: Json | undefined },
+  reads: readonly string[],
+): boolean {
+  return f === TXN ? onlyReads(value) : reads.includes(f);
 }

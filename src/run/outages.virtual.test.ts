@@ -1,5 +1,7 @@
 /** Outages at any moment of a run, what a run still waits for after one, and standstills. */
+
 import { describe, expect, test } from 'vitest';
+import { onlyReads } from '../../checker/core/history/steps.ts';
 import { randomCases } from '../../checker/testing/random-cases.ts';
 import { Random } from '../base/random.ts';
 import type { VirtualCluster } from '../testing/virtual/cluster.ts';
@@ -117,6 +119,17 @@ describe('a stall of 40 s, after the store had recovered', () => {
     };
     const { verdict } = await new VirtualStore({ flaws, offers }).run(SLOW);
     expect(verdict.sentence).toMatch(sentence);
+  });
+
+  test('of the writes alone is not hidden by transactions that only read', async () => {
+    const { answer } = stall(20, 41);
+    const flaws: Flaws = {
+      answer: (request, proceed) =>
+        onlyReads(request.value) ? proceed() : (answer as Answer)(request, proceed),
+    };
+    const store = new VirtualStore({ flaws, offers: ['state', 'transact'] });
+    const { verdict } = await store.run({ ...SLOW, workload: 'transactions' });
+    expect(verdict.sentence).toMatch(/^violation: no service: no write succeeded for 4\d s/);
   });
 
   test('is none while a node starts after an allowed exit', async () => {

@@ -221,7 +221,7 @@ describe('a night', () => {
 
   test('without a budget plays each classic on top of its ten minutes', async () => {
     const store = makeStore();
-    const { exitCode, stdout } = await store.command('nightly');
+    const { exitCode, stdout } = await store.command('nightly', '--seed', '1');
     expect(exitCode).toBe(0);
     expect(stdout.match(/this night will take about \d\d minutes/g)).toHaveLength(1);
     const table = (await store.command('claims', '--format', 'markdown')).stdout;

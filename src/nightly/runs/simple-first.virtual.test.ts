@@ -134,7 +134,7 @@ test('a store without syncs gets warnings, and its faults without an effect bloc
     onCluster: ({ set }) =>
       set.replicas.map(({ disk }) => Object.assign(disk, { call: async () => true })),
   });
-  const { stdout, exitCode } = await store.command('nightly', '--budget', '6m');
+  const { stdout, exitCode } = await store.command('nightly', '--seed', '1', '--budget', '6m');
   expect(exitCode, stdout).toBe(0);
   expect(stdout).toMatch(/acknowledged [\d,]+ writes, but never synced/);
   expect(stdout).toMatch(

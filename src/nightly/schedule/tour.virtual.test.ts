@@ -191,7 +191,11 @@ describe('a budget that cuts a lap off', () => {
 describe('later laps', () => {
   test('are two without a budget, and alternate with ten minutes of other faults', async () => {
     const runs = watchRuns();
-    const { exitCode, stdout } = await makeStore({ keys: partitions() }).command('nightly');
+    const { exitCode, stdout } = await makeStore({ keys: partitions() }).command(
+      'nightly',
+      '--seed',
+      '1',
+    );
     expect(exitCode).toBe(0);
     expect(stdout.match(/this night will take about \d\d minutes/g)).toHaveLength(1);
     const rounds = listRounds(runs);
@@ -213,7 +217,7 @@ describe('later laps', () => {
   }, async () => {
     const runs = watchRuns();
     const keys = { ...partitions(), electionTimeout: '1s', quorum: 'other' };
-    await makeStore({ keys, failoverMs: 10_000 }).command('nightly');
+    await makeStore({ keys, failoverMs: 10_000 }).command('nightly', '--seed', '1');
     const readSteps = (name: string) =>
       runs.flatMap(({ result }) =>
         (Object(result.played).steps ?? []).filter((step: { name?: string }) => step.name === name),

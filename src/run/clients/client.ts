@@ -1,12 +1,13 @@
-import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
-import type {
-  Completion,
-  Generator,
-  Invocation,
-  Session,
-  Workload,
+import { TXN } from '../../../checker/core/history/steps.ts';
+import {
+  type Completion,
+  type Generator,
+  type Invocation,
+  isRead,
+  NOT_SUPPORTED,
+  type Session,
+  type Workload,
 } from '../../../workloads/workload.ts';
-import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
 import { listNodesWithClients, type WithRoles } from '../../base/roles.ts';
@@ -270,7 +271,8 @@ export class Client {
     this.#isBusy = true;
     this.#keepsWaiting = () => {
       // A read changes nothing, so its late answer is not worth waiting for.
-      if (!hasTime() || isRead(workload, operation) || !patience?.keepsWaiting(this)) return false;
+      if (!hasTime() || isRead(operation, workload.reads) || !patience?.keepsWaiting(this))
+        return false;
       generator.retireKeyOf?.(operation);
       return true;
     };
@@ -333,10 +335,6 @@ export class Client {
     if (store.disconnect !== undefined) this.#connected.push(store);
     return workload.client?.(store, this.#process) ?? store;
   }
-}
-
-function isRead({ reads }: Workload, { f, value }: Invocation): boolean {
-  return f === TXN ? onlyReads(value) : reads.includes(f);
 }
 
 /** @throws UsageError if the workload cannot do without what the store does not support */

@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { workloads } from '../../../workloads/list.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
+import { isRead } from '../../../workloads/workload.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getFaultType, isStop } from '../../nemesis/faults/list.ts';
@@ -98,10 +99,11 @@ export function findLongestPause(
 ): readonly [fromNs: number, toNs: number] {
   let longest: readonly [number, number] = [0, 0];
   let lastNs = 0;
-  for (const { type, f, time = 0 } of history) {
+  for (const event of history) {
+    const { type, time = 0 } = event;
     if (lastNs >= outage.toNs) break;
     if (time > outage.fromNs && time - lastNs > longest[1] - longest[0]) longest = [lastNs, time];
-    if (type === 'ok' && !reads.includes(f)) lastNs = time;
+    if (type === 'ok' && !isRead(event, reads)) lastNs = time;
   }
   return longest;
 }

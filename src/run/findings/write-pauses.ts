@@ -1,5 +1,5 @@
-import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { isRead } from '../../../workloads/workload.ts';
 
 /** If no write is pending for longer than this, the clients have stopped trying. */
 const MAX_IDLE_NS = 1e9;
@@ -21,8 +21,9 @@ export function* listWritePauses(
   const writers = new Set<HistoryEvent['process']>();
   let sinceNs: number | undefined;
   let lastNs = 0;
-  for (const { process, type, f, value, error, time = 0 } of history) {
-    if (process === 'nemesis' || (f === TXN ? onlyReads(value) : reads.includes(f))) continue;
+  for (const event of history) {
+    const { process, type, error, time = 0 } = event;
+    if (process === 'nemesis' || isRead(event, reads)) continue;
     if (sinceNs !== undefined && writers.size === 0 && time - lastNs > MAX_IDLE_NS) {
       yield [sinceNs, lastNs];
       sinceNs = undefined;

@@ -1,5 +1,5 @@
-import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { isRead } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';
 import type { RunConfig } from './config.ts';
@@ -92,8 +92,8 @@ export function phasesOf(
       const none = { okReads: 0, okWrites: 0, fail: 0, info: 0 };
       phases.push({ name: value as PhaseName, startNs: atNs, endNs, ...none });
     } else if (current !== undefined && process !== 'nemesis' && type !== 'invoke') {
-      const isRead = f === TXN ? onlyReads(value) : reads.includes(f);
-      current[type === 'ok' ? (isRead ? 'okReads' : 'okWrites') : type] += 1;
+      const answers = isRead({ f, value }, reads) ? 'okReads' : 'okWrites';
+      current[type === 'ok' ? answers : type] += 1;
       if (hasEnoughOperations(current, hasReads)) current.enoughNs ??= atNs;
     }
   }

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type EventPair, pairEvents } from '../../../workloads/pair-events.ts';
+import { isRead } from '../../../workloads/workload.ts';
 import { findCertainSpan, wasInForce } from '../../base/fault-times.ts';
 import { clientHostOf } from '../../base/network.ts';
 import { formatSeconds } from '../../base/time.ts';
@@ -37,7 +37,7 @@ export function compareWithHistory(
 ): { readonly faults: readonly FaultRecord[]; readonly disproved: readonly DisprovedFault[] } {
   const isNeeded = measured.some(({ cutClients, missedTakeover }) => cutClients ?? missedTakeover);
   const operations = isNeeded ? pairEvents(clients.history) : [];
-  const writes = operations.filter(({ call }) => !isRead(call, clients));
+  const writes = operations.filter(({ call }) => !isRead(call, clients.reads));
   const remote = listRemoteOperations(operations, clients);
   const disproved: DisprovedFault[] = [];
   const faults = measured.map((fault): FaultRecord => {
@@ -56,10 +56,6 @@ export function compareWithHistory(
   return { faults, disproved };
 }
 
-function isRead({ f, value = null }: HistoryEvent, { reads }: ClientRecords): boolean {
-  return reads.includes(f) || (f === TXN && onlyReads(value));
-}
-
 /**
  * The successful operations that needed the store. A read that returns what its client last read or
  * wrote for that key is excluded, because it may come from a cache.
@@ -75,7 +71,7 @@ function listRemoteOperations(
     const slot = JSON.stringify([Number(call.process) % clients.concurrency, call.key]);
     const { value = null } = answer;
     const seen = call.f === 'cas' && Array.isArray(value) ? value[1] : value;
-    const isCached = isRead(call, clients) && isDeepStrictEqual(lastSeen.get(slot), seen);
+    const isCached = isRead(call, clients.reads) && isDeepStrictEqual(lastSeen.get(slot), seen);
     lastSeen.set(slot, seen);
     return !isCached;
   });

@@ -1,5 +1,6 @@
 import { valueText } from '../../../checker/core/history/text.ts';
 import { visible } from '../../../checker/core/history/visible.ts';
+import { isRead } from '../../../workloads/workload.ts';
 import { nodeName } from '../../base/network.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { formatSeconds } from '../../base/time.ts';
@@ -148,7 +149,7 @@ function listLastRoles({ run, observations }: RunRecords): NodeRoles {
 
 function hasWritten({ history }: RunRecords, reads: readonly string[], sinceNs: number): boolean {
   return history.some(
-    ({ type, f, time = 0 }) => type === 'ok' && time >= sinceNs && !reads.includes(f),
+    (event) => event.type === 'ok' && (event.time ?? 0) >= sinceNs && !isRead(event, reads),
   );
 }
 

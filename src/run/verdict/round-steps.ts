@@ -1,6 +1,7 @@
 /** Lists the rounds of a scenario, with what clients achieved during each of their steps. */
-import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
+
 import type { HistoryEvent } from '../../../checker/index.ts';
+import { isRead } from '../../../workloads/workload.ts';
 import type { RoundRecord } from '../../nemesis/scenario/round.ts';
 import { ofType, type RunRecords } from '../records/records.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -76,10 +77,9 @@ function countAnswers(
 ): ShownRound['steps'] {
   const [fromNs, toNs] = [steps[0]?.startNs ?? 0, Math.max(...steps.map(({ endNs }) => endNs))];
   const ofRound = answers.filter(({ time = 0 }) => time >= fromNs && time < toNs);
-  const isRead = ({ f, value }: HistoryEvent) => (f === TXN ? onlyReads(value) : reads.includes(f));
   return steps.map((step) => {
     const own = ofRound.filter(({ time = 0 }) => time >= step.startNs && time < step.endNs);
-    const readCount = own.filter(isRead).length;
+    const readCount = own.filter((event) => isRead(event, reads)).length;
     return { ...step, reads: readCount, writes: own.length - readCount };
   });
 }

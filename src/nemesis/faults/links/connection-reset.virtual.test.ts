@@ -17,9 +17,13 @@ test('a run resets the connections of nodes and of clients, and counts them', as
   for (const { evidence } of resets) expect(evidence).toMatch(/^\d+ connections? closed$/);
 });
 
-test('the operations that a reset interrupts have an unknown outcome', async () => {
-  const steps = [{ at: '2s', 'connection-reset': { from: 'clients' }, for: '1s' }];
-  const { verdict } = await new VirtualStore({ operationMs: 400 }).run({ ...RUN, steps });
+test('the writes that a reset interrupts have an unknown outcome', async () => {
+  const steps = [
+    { clients: { writers: 100 } },
+    { at: '2s', 'connection-reset': { from: 'clients' }, for: '1s' },
+  ];
+  const store = new VirtualStore({ operationMs: 400 });
+  const { verdict } = await store.run({ ...RUN, steps });
   expect(verdict.operations.info).toBeGreaterThan(0);
   expect(verdict.verdict).toBe('valid');
 });

@@ -1,7 +1,9 @@
 /** Finds and describes the ways in which a store has failed to serve. */
+
 import { aside, asProof, phrase, type Words } from '../../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { plural } from '../../../../checker/plural.ts';
+import { isRead } from '../../../../workloads/workload.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../../base/time.ts';
 import type { MajorityRecord } from '../../../nemesis/majorities.ts';
@@ -76,10 +78,11 @@ export function findTotalOutages(records: ServiceRecords, sinceNs = 0): readonly
  * read from a store that had already refused reads while it took writes.
  */
 function mayBePartial({ fromNs, failures }: Silence, { history, reads }: ServiceRecords): boolean {
-  const isRead = ({ f }: HistoryEvent) => reads.includes(f);
-  if (!failures.some(isRead)) return history.some(isRead);
+  const onlyReads = (event: HistoryEvent) => isRead(event, reads);
+  if (!failures.some(onlyReads)) return history.some(onlyReads);
   return (
-    failures.every(isRead) && hasStoppedAnswering(history, isRead, { fromNs: 0, toNs: fromNs })
+    failures.every(onlyReads) &&
+    hasStoppedAnswering(history, onlyReads, { fromNs: 0, toNs: fromNs })
   );
 }
 
@@ -90,7 +93,7 @@ function mayBePartial({ fromNs, failures }: Silence, { history, reads }: Service
  */
 function findRefusedWrites(records: ServiceRecords, healed: Span): readonly TimedOutage[] {
   const { config, history, observations, reads } = records;
-  const isWrite = ({ f }: HistoryEvent) => !reads.includes(f);
+  const isWrite = (event: HistoryEvent) => !isRead(event, reads);
   // An outage that ended is not dismissed if it made the run give up its remaining faults.
   const hasGivenUp = ofType(observations, 'recovery').some(({ hasGivenUp }) => hasGivenUp);
   const word = (span: Span, hasEnded: boolean): TimedOutage => {
@@ -206,9 +209,9 @@ function findWritePause(records: ServiceRecords, { fromNs, toNs }: Span): Span |
   };
   let lastWriteNs = fromNs;
   for (const event of history) {
-    const { process, type, f, time = 0 } = event;
+    const { process, type, time = 0 } = event;
     if (process === 'nemesis' || time < fromNs || time > toNs) continue;
-    if (!reads.includes(f)) {
+    if (!isRead(event, reads)) {
       lastWriteNs = time;
       if (isAnswer(event)) end(time);
       else if (type !== 'invoke') unanswered += 1;

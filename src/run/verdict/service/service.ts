@@ -1,6 +1,7 @@
 /** Measures how a store serves its clients, during a run and afterwards. */
-import { onlyReads, TXN } from '../../../../checker/core/history/steps.ts';
+
 import type { HistoryEvent } from '../../../../checker/index.ts';
+import { isRead } from '../../../../workloads/workload.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { NodeId, Observation } from '../../../contract/system.ts';
 import type { WriteService } from '../../../nemesis/scenario/clients.ts';
@@ -72,16 +73,17 @@ export function measureService(
   const writtenNs: number[] = [];
   const servers = new Set<NodeId>();
   let hasServed = false;
-  for (const { process, type, f, value, error, node, time = 0 } of recent) {
+  for (const event of recent) {
+    const { process, type, error, node, time = 0 } = event;
     if (type === 'invoke') open.add(process);
-    if (type === 'invoke' && !reads.includes(f)) begun += 1;
+    if (type === 'invoke' && !isRead(event, reads)) begun += 1;
     if (type === 'invoke' || !open.delete(process)) continue;
     hasServed ||= type === 'ok';
     if (type === 'ok' && typeof node === 'number') servers.add(node);
-    if (reads.includes(f)) continue;
+    if (isRead(event, reads)) continue;
     if (type === 'ok' || error === 'mismatch') {
       answered += 1;
-      if (type === 'ok' && !(f === TXN && onlyReads(value))) writtenNs.push(time);
+      if (type === 'ok') writtenNs.push(time);
     } else unanswered += 1;
   }
   const endNs = recent.at(-1)?.time ?? startNs;
@@ -91,7 +93,7 @@ export function measureService(
     pending: begun - answered - unanswered,
     written: writtenNs.length,
     writtenNs: writtenNs[0],
-    hasStoppedWriting: hasStoppedAnswering(recent, ({ f }) => !reads.includes(f), {
+    hasStoppedWriting: hasStoppedAnswering(recent, (event) => !isRead(event, reads), {
       fromNs: startNs,
       toNs: endNs,
     }),

@@ -1,3 +1,4 @@
+import { isRead } from '../../../../workloads/workload.ts';
 import { listNodesWithClients } from '../../../base/roles.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { StandstillRecord } from '../../../nemesis/standstills/standstills.ts';
@@ -49,7 +50,7 @@ function measureStandstill(
       process !== 'nemesis' && type !== 'invoke' && sinceNs <= time && time <= toNs,
   );
   const fromNs = Math.max(
-    ended.findLast((event) => isAnswer(event) && !reads.includes(event.f))?.time ?? sinceNs,
+    ended.findLast((event) => isAnswer(event) && !isRead(event, reads))?.time ?? sinceNs,
     ofType(observations, 'catch-up').findLast(({ atNs }) => atNs <= toNs)?.atNs ?? 0,
   );
   // An operation through a driver records no node, so its failure counts for every node.
@@ -62,7 +63,7 @@ function measureStandstill(
     );
   const wasTried =
     listNodesWithClients(config.system, nodes).every((node) => listFailures([node]).length > 0) &&
-    listFailures(nodes).filter(({ f }) => !reads.includes(f)).length >= MIN_FAILED_WRITES;
+    listFailures(nodes).filter((event) => !isRead(event, reads)).length >= MIN_FAILED_WRITES;
   return wasTried && toNs - fromNs >= findStandstillMs(config, isLeaderless) * NS_PER_MS
     ? { fromNs, toNs }
     : null;

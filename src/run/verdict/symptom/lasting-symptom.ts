@@ -1,7 +1,8 @@
 import type { Json } from '../../../../checker/core/history/event.ts';
-import { onlyReads, type TransactionStep, TXN } from '../../../../checker/core/history/steps.ts';
+import { type TransactionStep, TXN } from '../../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts';
+import { isRead } from '../../../../workloads/workload.ts';
 import { LOST_WRITE, MISSED_WRITE, STALE_READ } from '../../findings/answers/anomaly.ts';
 import type { CounterexampleSummary } from '../../findings/check-summary.ts';
 import { locateAnswer } from '../../findings/failure-sites.ts';
@@ -63,8 +64,8 @@ function dropPassingAnswers(
   const writes: HistoryEvent[] = [];
   const lastReads = new Map<string, readonly HistoryEvent[]>();
   for (const { call, answer } of pairs) {
-    const { f, key, value, time = 0 } = call;
-    if (!(f === TXN ? onlyReads(value) : reads.includes(f))) {
+    const { key, value, time = 0 } = call;
+    if (!isRead(call, reads)) {
       writes.push(...(answer ? [call, answer] : [call]).map(dropWhatWasSeen));
     } else if (time >= finalNs && answer?.type === 'ok') {
       // A driver does not say which node answered, so any later answer replaces a driver's answer.
