@@ -2,7 +2,7 @@ import { notOneOf } from '../../../src/cli/usage/one-of.ts';
 import { SHAPE_NAMES } from '../../../src/nemesis/draw/shapes.ts';
 import { Publisher, table } from '../../page.ts';
 import type { MutantOptions } from '../bench-mutants.ts';
-import { MUTANTS } from '../catalogue/index.ts';
+import { MUTANTS, RARE } from '../catalogue/index.ts';
 import { refuse } from '../options.ts';
 import type { SearchResult } from '../search.ts';
 import { withPool } from '../search-all.ts';
@@ -33,7 +33,7 @@ export async function benchSources(
   names: string,
   { only, budget }: MutantOptions,
 ): Promise<void> {
-  const sources = names === 'all' ? [TIMED, CHAINS, CLASSICS, PLAIN] : names.split(',');
+  const sources = names === 'all' ? [TIMED, CHAINS, CLASSICS] : names.split(',');
   const ids = only === undefined ? IDS : (HALVES[only] ?? only.split(','));
   const unknown = sources.find((name) => !(name in SOURCES));
   if (unknown !== undefined) return refuse(notOneOf('--sources', unknown, Object.keys(SOURCES)));
@@ -43,18 +43,20 @@ export async function benchSources(
   if (!(budgetSeconds > 0)) return refuse(`--budget: '${budget}' is not a number of CPU seconds.`);
   const publisher = names === 'all' && only === undefined ? await Publisher.begin(root) : null;
   const searches = await searchEach(sources, ids, budgetSeconds);
+  process.stdout.write(`${formatSources(searches)}\n`);
+  if (publisher === null) return;
   // A sequence can only add a bug that timed faults miss without any.
-  const hard = searches.flatMap(({ id, source, isFound }) =>
-    source === PLAIN && !isFound ? id : [],
-  );
-  const singles = names === 'all' ? SHAPE_NAMES.map((name) => `only ${name}`) : [];
+  const plain = await searchEach([PLAIN], RARE, budgetSeconds);
+  const hard = plain.flatMap(({ id, isFound }) => (isFound ? [] : id));
+  const singles = SHAPE_NAMES.map((name) => `only ${name}`);
   const bySequence = await searchEach(singles, hard, budgetSeconds);
-  const sourceTable = formatSources(
-    searches.filter(({ source }) => names !== 'all' || source !== PLAIN),
-  );
-  const body = `${sourceTable}\n\n## Sequences\n\n${describeSequences(hard)}\n\n${formatSequences(bySequence)}`;
-  process.stdout.write(`${names === 'all' ? body : sourceTable}\n`);
-  await publisher?.writePage({
+  const body = [
+    formatSources(searches),
+    '## Sequences',
+    describeSequences(hard),
+    formatSequences(bySequence),
+  ].join('\n\n');
+  await publisher.writePage({
     name: 'fault-sources',
     title: 'What does each source of faults find?',
     command: `npm run bench -- mutants --sources all${budget === undefined ? '' : ` --budget ${budget}`}`,
@@ -63,7 +65,7 @@ export async function benchSources(
 The simulator uses *timed faults*, which a seed draws before its run. Containers use *classics* and *random chains*, which here play on simulated nodes. Their traps at crash points do not exist there.
 We tuned timed faults on all these bugs, and chains on every second one. Each cell is a single search, so a bug that takes about that long may be found or missed by chance.`,
     body,
-    data: { budgetSeconds, searches: [...searches, ...bySequence] },
+    data: { budgetSeconds, searches: [...searches, ...plain, ...bySequence] },
   });
 }
 
@@ -104,7 +106,7 @@ function formatSources(searches: readonly Search[]): string {
 }
 
 function describeSequences(hard: readonly string[]): string {
-  return `Timed faults include [sequences](../../src/nemesis/README.md#sequences). Without any, they miss ${hard.length} bugs. Each sequence alone then searches for those.`;
+  return `Timed faults include [sequences](../../src/nemesis/README.md#sequences). Without any, they miss ${hard.length} of the ${RARE.length} rare bugs. Each sequence then searches for those alone, as three quarters of a run's disruptions. "Diverging logs" is missing, because only programs get it.`;
 }
 
 function formatSequences(searches: readonly Search[]): string {

@@ -20,7 +20,7 @@ export const SOURCES: Readonly<Record<string, Planner>> = {
   [CLASSICS]: planClassic,
   ...Object.fromEntries(
     SHAPE_NAMES.flatMap((name) => [
-      [`only ${name}`, planWith({ sequences: [name] })],
+      [`only ${name}`, planWith({ sequences: [name], sequencePercent: 75 })],
       [`without ${name}`, planWith({ sequences: SHAPE_NAMES.filter((other) => other !== name) })],
     ]),
   ),

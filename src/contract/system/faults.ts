@@ -41,6 +41,8 @@ export interface FaultSources {
   readonly hasChains?: boolean;
   /** The names of the sequences that timed faults may have. Default: all */
   readonly sequences?: readonly string[];
+  /** The share of further disruptions that are such sequences. Default: it depends on the system */
+  readonly sequencePercent?: number;
 }
 
 /** Supplies what the abilities `own-faults`, `hold-type` and `upgrade` need. */

@@ -15,7 +15,7 @@ import type { ChainOptions } from './chain-options.ts';
 import { isLongSurvey, isQuickSurvey, listMomentCells, type MomentCell } from './rare-moments.ts';
 import { listSingleFaults, type SingleFault } from './single-faults.ts';
 
-/** A long survey is repeated after so many chains, which about ten default nights have. */
+/** A long survey is repeated after this many chains, which is about ten default nights. */
 const LONG_SURVEY_TURNS = 600;
 
 /** A cell that some source can play. */
@@ -31,14 +31,14 @@ export class CellQueue {
   tonight: Tried;
   /** What this run alone has tried. */
   here: Tried = joinTried();
-  readonly #can: ChainOptions;
+  readonly #chainOptions: ChainOptions;
   readonly #singles: readonly SingleFault[];
   #turn: number;
 
-  constructor(can: ChainOptions) {
-    const { ever, version, tonight } = can.plan.orders ?? {};
-    this.#can = can;
-    this.#singles = listSingleFaults(can);
+  constructor(chainOptions: ChainOptions) {
+    const { ever, version, tonight } = chainOptions.plan.orders ?? {};
+    this.#chainOptions = chainOptions;
+    this.#singles = listSingleFaults(chainOptions);
     this.ever = joinTried(ever);
     this.version = joinTried(version);
     this.tonight = joinTried(tonight);
@@ -56,7 +56,7 @@ export class CellQueue {
 
   /** The cells that have become possible since they were last added, as not tried. */
   listUnlisted(): readonly Cell[] {
-    return [...this.#singles, ...listMomentCells(this.#can, this.ever)]
+    return [...this.#singles, ...listMomentCells(this.#chainOptions, this.ever)]
       .filter((cell) => cell.grid !== 'survey' && !(nameCell(cell) in this.here.cells))
       .map(({ grid, row, column }) => ({
         grid,
@@ -70,10 +70,10 @@ export class CellQueue {
 
   /** The cells of bugs that have not yet taken effect in this run. */
   listOrdered(): readonly PlayableCell[] {
-    return [...this.#singles, ...listMomentCells(this.#can, this.ever)].filter((cell) => {
+    return [...this.#singles, ...listMomentCells(this.#chainOptions, this.ever)].filter((cell) => {
       const { outcome = 'not tried', tries = 0 } = this.here.cells[nameCell(cell)] ?? {};
       return (
-        this.#can.plan.orders?.cells.includes(nameCell(cell)) &&
+        this.#chainOptions.plan.orders?.cells.includes(nameCell(cell)) &&
         !hasTakenEffect({ outcome }) &&
         tries < MAX_MISSES
       );
@@ -99,9 +99,9 @@ export class CellQueue {
     return this.#sort(random.shuffle(this.#singles));
   }
 
-  /** The same, without those that were tried tonight. */
+  /** Like `listSingles`, for the rare moments that were not tried tonight. */
   listMoments(random: Random): readonly MomentCell[] {
-    const cells = listMomentCells(this.#can, this.ever);
+    const cells = listMomentCells(this.#chainOptions, this.ever);
     const isDue = (cell: MomentCell) =>
       findTurn(this.tonight, cell) === 0 &&
       (!isLongSurvey(cell) ||
@@ -114,7 +114,7 @@ export class CellQueue {
    * cells.
    */
   #sort<T extends PlayableCell>(cells: readonly T[]): readonly T[] {
-    const { index = 0, count = 1 } = this.#can.plan.orders?.lane ?? {};
+    const { index = 0, count = 1 } = this.#chainOptions.plan.orders?.lane ?? {};
     return sortBy(cells, (cell) => [
       Number(findTurn(this.tonight, cell) > 0),
       Number(cell.grid !== 'survey' && new Random(0).fork(nameCell(cell)).int(count) !== index),

@@ -43,22 +43,22 @@ import {
 import { type Chain, ChainScript, guessLengthMs, PATIENCE, toSequence } from './script.ts';
 import { type SingleFault, writeSingleFaults } from './single-faults.ts';
 
-/** The parts of a night's time. A source that has nothing to try leaves its part to the others. */
+/** Each source's share of a night. A source with nothing to try leaves its share to the others. */
 const SHARES = { single: 0.2, moment: 0.4, random: 0.4 } as const;
 /**
- * What basics and required faults may take of a run, and the first two sources of a night. The rest
- * is for random chains.
+ * The largest share of a run for basics and required faults, and of a night for single faults and
+ * rare moments together. Random chains get the rest.
  */
 const ORDERLY_SHARE = 2 / 3;
 /**
- * What the tour may take of a lone run. Each seed begins it in the same way, so random chains need
- * the rest. With few kinds these soon repeat their pairs, and the tour gets `ORDERLY_SHARE`.
+ * The tour's share of a standalone run. Every seed begins the tour alike, so random chains need the
+ * rest. With few kinds, random chains soon repeat themselves, so the tour gets `ORDERLY_SHARE`.
  */
 const LONE_TOUR_SHARE = 1 / 3;
 const FEW_KINDS = 4;
-/** So many random chains are drawn to find one that fits into the rest of a run. */
+/** How many random chains are drawn to find one that fits into the rest of a run. */
 const DRAWS = 10;
-/** A run that has played its part of a night's tour tries so often to get the faults that it lacks. */
+/** How many chains a run may add after its part of the tour, to get the faults that it lacks. */
 const MAX_LATE_CHAINS = 10;
 
 /** A chain that may be played next. */
@@ -79,7 +79,7 @@ export class ChainChooser implements ChainSource {
   readonly usual: Load;
   readonly #run: ChainRun;
   readonly #context: RoundContext;
-  readonly #can: ChainOptions;
+  readonly #chainOptions: ChainOptions;
   readonly #queue: CellQueue;
   readonly #required: RequiredFaults;
   readonly #randomChains: RandomChains;
@@ -93,19 +93,19 @@ export class ChainChooser implements ChainSource {
     this.usual = run.plan.clients.usual;
     this.#run = run;
     this.#context = context;
-    this.#can = new ChainOptions(run.plan, run.system);
-    this.#queue = new CellQueue(this.#can);
-    this.#required = new RequiredFaults(this.#can);
-    this.#randomChains = new RandomChains(this.#can);
+    this.#chainOptions = new ChainOptions(run.plan, run.system);
+    this.#queue = new CellQueue(this.#chainOptions);
+    this.#required = new RequiredFaults(this.#chainOptions);
+    this.#randomChains = new RandomChains(this.#chainOptions);
     this.#random = new Random(run.plan.seed).fork('chains');
     this.#phaseMs = findLeftMs(context);
-    this.#tour = new Tour(this.#can, run);
+    this.#tour = new Tour(this.#chainOptions, run);
     this.#learn([]);
   }
 
   async next(): Promise<NextChain | null> {
     const { cluster, runStartNs } = this.#context;
-    this.#can.leader = (await ClusterSnapshot.of(cluster)).leader?.node;
+    this.#chainOptions.leader = (await ClusterSnapshot.of(cluster)).leader?.node;
     this.#number += 1;
     const offer = this.#choose();
     if (offer === null) return null;
@@ -123,8 +123,8 @@ export class ChainChooser implements ChainSource {
       trap: focus?.trap,
       onPlayed: (faults, isCaught) => {
         this.#required.note(faults);
-        this.#can.hasFailedOver ||= faults.some(
-          ({ kind, leaderChanged }) => leaderChanged && this.#can.absences.includes(kind),
+        this.#chainOptions.hasFailedOver ||= faults.some(
+          ({ kind, leaderChanged }) => leaderChanged && this.#chainOptions.absences.includes(kind),
         );
         if (!(cell && 'occasion' in cell && focus)) return;
         // Routine calls come during any occasion, so they count only for the snapshot. Single
@@ -143,7 +143,7 @@ export class ChainChooser implements ChainSource {
 
   #learn(moments: readonly RareMoment[]): void {
     this.#queue.add(makeTried([], moments));
-    const marked = markCovered(this.#can, this.#queue.ever);
+    const marked = markCovered(this.#chainOptions, this.#queue.ever);
     this.#queue.add(makeTried([], marked));
     const news = makeTried(this.#queue.listUnlisted(), [...moments, ...marked]);
     this.#queue.add(news);
@@ -151,13 +151,13 @@ export class ChainChooser implements ChainSource {
   }
 
   /**
-   * The first offer that leaves time for the faults that the run lacks. Without one, it offers
-   * those. Null if the run was only for the tour, and has done its part.
+   * The first offer that leaves time for the faults that the run lacks, or else those faults.
+   * Null if the run was only for the tour, and has done its part.
    */
   #choose(): Offer | null {
     const missing = this.#required.list();
     const leftMs = findLeftMs(this.#context);
-    const missingMs = missing.length * this.#can.toMs(PATIENCE + RECOVERY);
+    const missingMs = missing.length * this.#chainOptions.toMs(PATIENCE + RECOVERY);
     // On a busy machine a chain may take far longer than guessed, and a run that lacks a requested
     // kind has no verdict.
     const reserveMs = missing.some(({ isVital }) => isVital)
@@ -190,7 +190,7 @@ export class ChainChooser implements ChainSource {
    */
   *#listOffers(missing: readonly MissingFault[]): Generator<Offer> {
     const queue = this.#queue;
-    const { isInNight, plan, kinds } = this.#can;
+    const { isInNight, plan, kinds } = this.#chainOptions;
     const share = isInNight || kinds.length <= FEW_KINDS ? ORDERLY_SHARE : LONE_TOUR_SHARE;
     const hasUrgent = missing.some(({ isUrgent }) => isUrgent);
     // Without partitions and basics, a tour has no plain failover, which shows the most.
@@ -240,13 +240,13 @@ export class ChainChooser implements ChainSource {
   }
 
   /**
-   * A night's basics come after the openers. Its pass needs them, so the classics leave time for
-   * them.
+   * A night's basics come after the openers. The night cannot pass without them, so the classics
+   * leave time for them.
    */
   *#listTour(): Generator<Offer> {
-    const can = this.#can;
-    const basics = can.isInNight ? this.#queue.listBasics() : [];
-    const reserveMs = new Set(basics.map(nameBasic)).size * can.toMs(PATIENCE + RECOVERY);
+    const chainOptions = this.#chainOptions;
+    const basics = chainOptions.isInNight ? this.#queue.listBasics() : [];
+    const reserveMs = new Set(basics.map(nameBasic)).size * chainOptions.toMs(PATIENCE + RECOVERY);
     const offerBasics = () => basics.map((cell) => this.#offerCell(cell, false));
     for (const { chain, lengthMs } of this.#tour.listOffers(() => this.#beginScript())) {
       if (!OPENERS.includes(chain.name ?? '')) yield* offerBasics();
@@ -255,33 +255,33 @@ export class ChainChooser implements ChainSource {
     yield* offerBasics();
   }
 
-  /** Whether the run's night wants no other chains from it, or no more. */
+  /** Whether the night wants nothing but the tour from the rest of this run. */
   get #isOnlyForTour(): boolean {
-    return this.#usedMs >= (this.#can.plan.orders?.tour?.minMs ?? Infinity);
+    return this.#usedMs >= (this.#chainOptions.plan.orders?.tour?.minMs ?? Infinity);
   }
 
   #offerRandom(draw: number): Offer {
     const script = this.#beginScript(draw);
-    this.#randomChains.write(script, listMomentCells(this.#can, this.#queue.ever));
+    this.#randomChains.write(script, listMomentCells(this.#chainOptions, this.#queue.ever));
     return { chain: script.finish(), source: 'random' };
   }
 
   /**
-   * A single fault for the first that is missing. If time is short, it has several at once, and
-   * counts for no cell.
+   * A chain with the first missing fault. If time is short, the chain combines several missing
+   * faults, and counts for no cell.
    */
   #offerMissing(missing: readonly MissingFault[]): Offer {
-    const can = this.#can;
+    const chainOptions = this.#chainOptions;
     const leftMs = findLeftMs(this.#context);
-    const faults = chooseForMissing(missing, this.#queue.listSingles(this.#random), can);
+    const faults = chooseForMissing(missing, this.#queue.listSingles(this.#random), chainOptions);
     const [first] = faults;
     const { together, turns } = combineFaults(faults);
     const limitMs = ((leftMs / turns) * PATIENCE) / (PATIENCE + RECOVERY);
     const hasTime =
-      faults.length * can.toMs(PATIENCE) <= leftMs * ORDERLY_SHARE ||
-      (together.length === 1 && limitMs >= can.toMs(PATIENCE));
+      faults.length * chainOptions.toMs(PATIENCE) <= leftMs * ORDERLY_SHARE ||
+      (together.length === 1 && limitMs >= chainOptions.toMs(PATIENCE));
     // A lone run has no later visit, and a disruption has its effect in any variant.
-    const isVaried = can.isInNight
+    const isVaried = chainOptions.isInNight
       ? 'grid' in first && findTurn(this.#queue.version, first) > 0
       : kindsIn('disruptions', [first.row]).length > 0;
     return hasTime && 'grid' in first
@@ -290,8 +290,8 @@ export class ChainChooser implements ChainSource {
   }
 
   #beginScript(draw = 0): ChainScript {
-    const random = new Random(this.#can.plan.seed).fork(`chain ${this.#number}.${draw}`);
-    return new ChainScript(this.#number, this.#can, random);
+    const random = new Random(this.#chainOptions.plan.seed).fork(`chain ${this.#number}.${draw}`);
+    return new ChainScript(this.#number, this.#chainOptions, random);
   }
 
   get #usedMs(): number {

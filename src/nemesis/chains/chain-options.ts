@@ -12,8 +12,7 @@ import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 
 /**
- * From the least to the most, in election timeouts. Each order of magnitude between them is equally
- * likely.
+ * A range in election timeouts, in which each order of magnitude is equally likely.
  */
 export type MagnitudeRange = readonly [least: number, most: number];
 
@@ -28,10 +27,10 @@ export interface Pair {
   readonly kind: FaultKind;
 }
 
-/** Few clients reach this rate, so each works without a pause. */
+/** Clients rarely reach this rate, so they work without pauses. */
 export const MAX_CHAIN_RATE = 1000;
 const LATENCY: MagnitudeRange = [0.01, 4];
-/** These keep a node away for as long as they last. Those that need no restart come first. */
+/** The kinds that keep a node away while they last. Those that need no restart come first. */
 const ABSENCES = weighKinds(
   ['hidden', 'down'].flatMap((state) =>
     selectKinds((type) => isPlainStop(type) && type.leavesNodes === state),
@@ -67,7 +66,7 @@ export class ChainOptions {
     this.#context = { ...plan, system, mayCutPower: this.kinds.includes('power-cut') };
   }
 
-  /** Those of these kinds that the run has. */
+  /** The subset of `kinds` that the run has. */
   select(kinds: readonly FaultKind[]): readonly FaultKind[] {
     return kinds.filter((kind) => this.kinds.includes(kind));
   }
@@ -122,7 +121,7 @@ export class ChainOptions {
     return problem ? fault : aimed;
   }
 
-  /** Whether the run takes its turn at the cells of a night's table. */
+  /** Whether the run belongs to a night, and so works through the cells of its table. */
   get isInNight(): boolean {
     return this.plan.orders?.lane !== undefined;
   }

@@ -17,7 +17,7 @@ import {
 } from '../scenario/scenario.ts';
 import type { ChainRecord } from './chain-record.ts';
 
-/** About so many election timeouts pass between two chains. */
+/** About this many election timeouts pass between two chains. */
 export const RECOVERY = 3;
 
 /** What the pause between two chains needs from its run. */

@@ -8,7 +8,7 @@ import { WRITING } from './single-faults.ts';
 
 /** A tenth more than the limits for a snapshot in stock configurations. */
 export const USUAL_SNAPSHOT_WRITES = [1100, 5500, 11_000] as const;
-/** A node that has missed so many gets them from a log. */
+/** A node that has missed this many writes gets them from a log, without a snapshot. */
 export const FEW_WRITES = 20;
 /** Configurations for tests often keep a shorter log than this. */
 const SOME_WRITES = 300;
@@ -22,8 +22,8 @@ export interface OccasionVisit {
   readonly node: NodeId;
   readonly writes: number;
   /**
-   * Whether clients only read from a node's return on. So nothing overwrites a loss, or makes the
-   * node sync.
+   * Whether clients only read once the node returns, so that nothing overwrites a lost write or
+   * makes the node sync.
    */
   readonly isQuiet: boolean;
 }
@@ -37,7 +37,7 @@ export interface Occasion {
   readonly includes: readonly string[];
   /** Writes the steps that lead up to it. */
   prepare(visit: OccasionVisit): {
-    /** Those that will make its calls. */
+    /** The nodes that will make its disk calls. */
     readonly nodes: readonly NodeId[];
     cause(isInBackground: boolean): void;
     /** Default: it is over with its cause. */
@@ -51,16 +51,16 @@ export const CATCH_UP = 'catch-up';
 export const REPLACEMENT = 'replacement';
 export const START = 'start';
 
-/** Those that the kinds of a run can cause. */
-export function listOccasions(can: ChainOptions): readonly Occasion[] {
-  const { snapshotWrites, ownFaults = [] } = can.system;
+/** The occasions that a run can cause with its kinds of fault. */
+export function listOccasions(chainOptions: ChainOptions): readonly Occasion[] {
+  const { snapshotWrites, ownFaults = [] } = chainOptions.system;
   const [least] = USUAL_SNAPSHOT_WRITES;
   const many =
     snapshotWrites === undefined
       ? USUAL_SNAPSHOT_WRITES
       : [...new Set([Math.min(least, snapshotWrites), snapshotWrites])];
-  const [absence] = can.replicas.length > 1 ? can.absences : [];
-  const [kill] = can.select(['crash', 'power-cut']);
+  const [absence] = chainOptions.replicas.length > 1 ? chainOptions.absences : [];
+  const [kill] = chainOptions.select(['crash', 'power-cut']);
   return [
     makeSnapshot(many),
     kill
@@ -72,11 +72,13 @@ export function listOccasions(can: ChainOptions): readonly Occasion[] {
         }
       : [],
     absence ? makeCatchUp(many, absence) : [],
-    absence && can.causes.includes('new leader') ? makeElection(absence) : [],
-    can
+    absence && chainOptions.causes.includes('new leader') ? makeElection(absence) : [],
+    chainOptions
       .select(['replace-node'])
       .map((kind) => makeRequest(REPLACEMENT, kind, [SNAPSHOT, START, CATCH_UP])),
-    can.select(ownFaults.map(toKind)).map((kind) => makeRequest(`fault ${kind}`, kind, [SNAPSHOT])),
+    chainOptions
+      .select(ownFaults.map(toKind))
+      .map((kind) => makeRequest(`fault ${kind}`, kind, [SNAPSHOT])),
   ].flat();
 }
 
@@ -106,15 +108,18 @@ function keepAway(
   { script, node, writes, isQuiet }: OccasionVisit,
   kind: FaultKind,
 ): ReturnType<Occasion['prepare']> {
-  const { can, random } = script;
+  const { chainOptions, random } = script;
   script.steer({
     writers: 100,
     rate: writes > FEW_WRITES ? MAX_CHAIN_RATE : LOW_RATE,
     deletes: 0,
     avoid: { node },
   });
-  const id = script.begin(can.drawFault(random, kind, { node }));
-  const missed = node === can.leader && can.hasFailedOver ? Math.max(writes, FEW_WRITES) : writes;
+  const id = script.begin(chainOptions.drawFault(random, kind, { node }));
+  const missed =
+    node === chainOptions.leader && chainOptions.hasFailedOver
+      ? Math.max(writes, FEW_WRITES)
+      : writes;
   if (missed > 0) script.waitForWrites(missed);
   script.wait(MIN_FAULT_MS);
   script.steer(isQuiet ? { readers: 100, rate: WRITING.rate } : WRITING);
@@ -131,14 +136,14 @@ function makeElection(kind: FaultKind): Occasion {
     writes: [0],
     includes: [SNAPSHOT, START],
     prepare: ({ script }) => {
-      const { can, random } = script;
+      const { chainOptions, random } = script;
       script.steer(WRITING);
       return {
         // In a replay, other nodes may follow.
-        nodes: can.replicas,
+        nodes: chainOptions.replicas,
         cause: () =>
-          script.begin(can.drawFault(random, kind, 'leader'), {
-            forMs: can.toMs(PATIENCE),
+          script.begin(chainOptions.drawFault(random, kind, 'leader'), {
+            forMs: chainOptions.toMs(PATIENCE),
             until: 'reaction',
           }),
         awaitEnd: (limitMs) => script.waitUntil('another node leads', limitMs),
@@ -153,14 +158,14 @@ function makeRequest(name: string, kind: FaultKind, includes: readonly string[])
     includes,
     writes: [0],
     prepare: ({ script, node }) => {
-      const { can, random } = script;
+      const { chainOptions, random } = script;
       script.steer({ ...WRITING, rate: MAX_CHAIN_RATE });
       script.wait(MIN_FAULT_MS);
       return {
         nodes: [node],
         cause: (isInBackground) =>
-          script.begin(can.drawFault(random, kind, { node }), {
-            forMs: can.toMs(1),
+          script.begin(chainOptions.drawFault(random, kind, { node }), {
+            forMs: chainOptions.toMs(1),
             isInBackground,
           }),
       };

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import { RARE_POINT } from '../faults/disks/stalled-disk.ts';
-import type { FaultBody, FaultKind } from '../faults/list.ts';
+import { type FaultBody, type FaultKind, isRequest, isStop } from '../faults/list.ts';
 import type { Load } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import { aimAt, type Target } from '../targets/target.ts';
@@ -18,9 +18,13 @@ import { holdCall, type MomentCell, writeMoment } from './rare-moments.ts';
 import { type ChainScript, MIN_FAULT_MS, PATIENCE } from './script.ts';
 
 /** A further step costs far less time than a further chain. */
-const MAX_STEPS = 9;
-const DELAY: MagnitudeRange = [0.01, 2];
-const LENGTH: MagnitudeRange = [0.2, 4];
+const MAX_STEPS = 12;
+/** An event takes seconds to cause, so a volley of several faults shares it. */
+const VOLLEY_SIZES = [3, 4];
+/** The time between two faults of a volley. */
+const STAGGER: MagnitudeRange = [0.005, 0.1];
+const DELAY: MagnitudeRange = [0.005, 1];
+const LENGTH: MagnitudeRange = [0.2, 3];
 const ABSENCE: MagnitudeRange = [0.5, PATIENCE];
 /**
  * The latency that holds a moment open. A node needs several calls or messages to get through one.
@@ -28,13 +32,13 @@ const ABSENCE: MagnitudeRange = [0.5, PATIENCE];
 const DRAG: MagnitudeRange = [0.03, 1];
 const RATE: MagnitudeRange = [30, MAX_CHAIN_RATE];
 /**
- * An absence lasts until a snapshot is due so rarely that this costs fewer writes than these on
- * average.
+ * Only some absences last until a snapshot is due, so that an absence costs fewer writes than this
+ * on average.
  */
 const WRITES_PER_ABSENCE = 1500;
 /**
- * So many traps wait for a known call. The others take any, and so also those that no occasion has
- * shown.
+ * The share of traps that wait for a known disk call. The others accept any call, including those
+ * that no survey has found.
  */
 const KNOWN_CALL_PERCENT = 75;
 
@@ -42,26 +46,28 @@ const KNOWN_CALL_PERCENT = 75;
 type Cause = (isInBackground: boolean) => (() => void) | undefined;
 
 /**
- * Draws one chain: a favoured node, a load, and two to nine steps. A step is a fault at an event,
+ * Draws one chain: a favoured node, a load, and two to twelve steps. A step is a fault at an event,
  * or the fault that brings about this event.
  */
 export class RandomChain {
   readonly #random: Random;
-  readonly #can: ChainOptions;
+  readonly #chainOptions: ChainOptions;
   readonly #script: ChainScript;
   readonly #choosePair: (event?: ChainEvent) => Pair;
   readonly #favoured: { readonly node: NodeId };
   readonly #absence: FaultKind | undefined;
   /**
-   * Whether clients first only write, and then only read. So nothing overwrites a loss, or makes a
-   * node sync.
+   * Whether clients first only write and then only read, so that nothing overwrites a lost write or
+   * makes a node sync.
    */
   readonly #fallsQuiet: boolean;
   readonly #length: number;
   readonly #moments: readonly MomentCell[];
   #load: Load;
   #hasTrap = false;
-  /** For so many writes it has waited. */
+  /** Whether the last fault has asked the store to do something. */
+  #isInRequest = false;
+  /** The number of writes that the chain has waited for. */
   #writes = 0;
   #steps = 0;
   /**
@@ -76,15 +82,15 @@ export class RandomChain {
     choosePair: (event?: ChainEvent) => Pair,
     moments: readonly MomentCell[],
   ) {
-    const { can, random } = script;
+    const { chainOptions, random } = script;
     this.#moments = moments.filter(({ moment }) => moment);
     this.#random = random;
-    this.#can = can;
+    this.#chainOptions = chainOptions;
     this.#script = script;
     this.#choosePair = choosePair;
-    this.#favoured = { node: random.pick(can.replicas) };
-    this.#absence = random.shuffle(can.absences)[0];
-    this.#fallsQuiet = can.plan.clients.mayChangeMix && random.chance(40);
+    this.#favoured = { node: random.pick(chainOptions.replicas) };
+    this.#absence = random.shuffle(chainOptions.absences)[0];
+    this.#fallsQuiet = chainOptions.plan.clients.mayChangeMix && random.chance(40);
     this.#length = Math.min(MAX_STEPS, random.between(2, 2 * MAX_STEPS));
     this.#load = this.#drawLoad();
   }
@@ -99,7 +105,7 @@ export class RandomChain {
     script.waitUntil('all faults are over', 2 * this.#patienceMs);
     script.steer({ readers: 100, rate: MAX_CHAIN_RATE });
     script.waitForAnswer(this.#favoured.node);
-    script.wait(this.#can.toMs(0.5));
+    script.wait(this.#chainOptions.toMs(0.5));
   }
 
   #drawLoad(): Load {
@@ -117,27 +123,43 @@ export class RandomChain {
     };
   }
 
-  /** Causing an event takes time. So most later steps take the event that is at hand. */
+  /** Causing an event takes time, so many later steps reuse the event that is under way. */
   #addStep(): void {
     const atHand = this.#away === undefined ? 'any time' : 'return';
-    const isFree = this.#steps === 0 || (this.#steps + 2 <= MAX_STEPS && this.#random.chance(30));
+    const isFree = this.#steps === 0 || (this.#steps + 2 <= MAX_STEPS && this.#random.chance(60));
     const { event, kind } = this.#choosePair(isFree ? undefined : atHand);
     this.#wait(DELAY);
     if (event === 'rare disk call') {
       // A store makes its rare calls at one of the other events, because of the next fault, or just
       // under load.
       if (!this.#trapKnownCall(kind))
-        this.#trapAnyCall(kind, isFree ? this.#random.pick(this.#can.causes) : atHand);
+        this.#trapAnyCall(kind, isFree ? this.#random.pick(this.#chainOptions.causes) : atHand);
       this.#away = undefined;
       return;
     }
-    const end = this.#prepare(event)(false);
+    // Without waiting for a returning node, the next faults hit it while it starts.
+    const end = this.#prepare(event)(event === 'return' && this.#random.chance(50));
     if (event !== 'any time') this.#holdOpen(event);
-    this.#act(kind, event === 'new leader' ? 'leader' : this.#favoured);
+    for (const [at, next] of this.#drawVolley(kind, event).entries()) {
+      if (at > 0) this.#wait(STAGGER);
+      this.#act(next, event === 'new leader' ? 'leader' : this.#favoured);
+    }
     end?.();
   }
 
-  /** False if it has set no trap. */
+  /**
+   * The kinds that hit the store in quick succession at an event, or while it works on a request.
+   * Those that stop nodes come last, because they would hide the others.
+   */
+  #drawVolley(first: FaultKind, event: ChainEvent): readonly FaultKind[] {
+    const isRare = event !== 'any time' || this.#isInRequest;
+    const count = isRare ? Math.min(this.#random.pick(VOLLEY_SIZES), MAX_STEPS - this.#steps) : 1;
+    const others = Array.from({ length: count - 1 }, () => this.#choosePair(event).kind);
+    const rank = (kind: FaultKind) => Number(isStop({ kind }));
+    return [first, ...others].sort((a, b) => rank(a) - rank(b));
+  }
+
+  /** Returns whether it has set a trap. */
   #trapKnownCall(kind: FaultKind): boolean {
     const [random, script] = [this.#random, this.#script];
     const isKilling = kind === 'ambush';
@@ -185,7 +207,7 @@ export class RandomChain {
     if (event === 'any time' || kind === undefined) return () => undefined;
     const drawAbsence = (target: Target) => {
       this.#steps += 1;
-      return this.#can.drawFault(this.#random, kind, target);
+      return this.#chainOptions.drawFault(this.#random, kind, target);
     };
     if (event === 'return') {
       if (this.#away !== undefined) script.wait(MIN_FAULT_MS);
@@ -206,18 +228,18 @@ export class RandomChain {
     };
   }
 
-  /** For some time, or for so many writes that the node needs a snapshot. */
+  /** Keeps the favoured node away for some time, or until it needs a snapshot. */
   #keepAway(absence: FaultBody): string {
-    const [random, can, script] = [this.#random, this.#can, this.#script];
+    const [random, chainOptions, script] = [this.#random, this.#chainOptions, this.#script];
     const [least] = USUAL_SNAPSHOT_WRITES;
     const learned = this.#moments.find(
       (moment) => moment.occasion.name === CATCH_UP && moment.writes > FEW_WRITES,
     )?.writes;
     const guessed =
-      can.system.snapshotWrites ?? random.pick([least, least, ...USUAL_SNAPSHOT_WRITES]);
+      chainOptions.system.snapshotWrites ?? random.pick([least, least, ...USUAL_SNAPSHOT_WRITES]);
     // In a night, surveys find out whether a longer absence is worth its minutes.
-    const writes = learned ?? (can.isInNight ? Math.min(least, guessed) : guessed);
-    if (can.replicas.length > 1 && this.#canAfford(this.#writes + writes)) {
+    const writes = learned ?? (chainOptions.isInNight ? Math.min(least, guessed) : guessed);
+    if (chainOptions.replicas.length > 1 && this.#canAfford(this.#writes + writes)) {
       this.#writes += writes;
       script.steer({ rate: MAX_CHAIN_RATE, writers: 100, avoid: this.#favoured });
       const id = script.begin(absence);
@@ -239,15 +261,15 @@ export class RandomChain {
    * beginning, and the node's first answer.
    */
   #holdOpen(event: ChainEvent): void {
-    const [random, can, script] = [this.#random, this.#can, this.#script];
-    const [kind] = random.shuffle(can.select(['slow-disk', 'slow-disk', 'slow']));
+    const [random, chainOptions, script] = [this.#random, this.#chainOptions, this.#script];
+    const [kind] = random.shuffle(chainOptions.select(['slow-disk', 'slow-disk', 'slow']));
     const isSlow = kind !== undefined && random.chance(50);
-    const latency = can.drawMs(random, DRAG);
-    const waitMs = isSlow ? random.between(1, 8 * latency) : can.drawMs(random, DELAY);
+    const latency = chainOptions.drawMs(random, DRAG);
+    const waitMs = isSlow ? random.between(1, 8 * latency) : chainOptions.drawMs(random, DELAY);
     if (isSlow) {
       const target = event === 'return' ? this.#favoured : 'leader';
       script.begin({ kind, target, latency } as FaultBody, {
-        forMs: waitMs + can.drawMs(random, LENGTH),
+        forMs: waitMs + chainOptions.drawMs(random, LENGTH),
       });
     }
     if (event === 'return' && random.chance(50)) script.waitForAnswer(this.#favoured.node);
@@ -259,19 +281,24 @@ export class RandomChain {
    * kind chooses.
    */
   #act(kind: FaultKind, focus: Target): void {
-    const [random, can] = [this.#random, this.#can];
-    const nodes = random.shuffle(can.listNodes(kind));
+    const [random, chainOptions] = [this.#random, this.#chainOptions];
+    const nodes = random.shuffle(chainOptions.listNodes(kind));
     const some = aimAt(nodes.slice(random.int(nodes.length)));
-    const fault = can.drawFault(random, kind, random.pick([focus, focus, some, undefined]));
+    const fault = chainOptions.drawFault(
+      random,
+      kind,
+      random.pick([focus, focus, some, undefined]),
+    );
     this.#steps += 1;
+    this.#isInRequest = isRequest(fault);
     const id =
       kind === 'ambush' || kind === 'restart'
         ? this.#script.begin(fault, { forMs: this.#patienceMs, until: 'reaction' })
         : this.#script.begin(fault, {
-            forMs: can.drawMs(random, LENGTH) + ('latency' in fault ? fault.latency : 0),
+            forMs: chainOptions.drawMs(random, LENGTH) + ('latency' in fault ? fault.latency : 0),
           });
     this.#away =
-      can.absences.includes(kind) && getTarget(fault) === this.#favoured ? id : undefined;
+      chainOptions.absences.includes(kind) && getTarget(fault) === this.#favoured ? id : undefined;
   }
 
   #fallQuiet(): void {
@@ -281,10 +308,10 @@ export class RandomChain {
   }
 
   #wait(range: MagnitudeRange): void {
-    this.#script.wait(this.#can.drawMs(this.#random, range));
+    this.#script.wait(this.#chainOptions.drawMs(this.#random, range));
   }
 
   get #patienceMs(): number {
-    return this.#can.toMs(PATIENCE);
+    return this.#chainOptions.toMs(PATIENCE);
   }
 }

@@ -7,25 +7,25 @@ import type { MomentCell } from './rare-moments.ts';
 import type { ChainScript } from './script.ts';
 
 /**
- * Only a kill shows what a node has on its disk, and only a client's fault runs some code. So both
- * get more turns.
+ * Kills and the client's own faults get more turns, because only a kill reveals what is on a node's
+ * disk, and some code runs only during a client's fault.
  */
 const KILLS = weighKinds(selectKinds(({ killsNodes }) => killsNodes));
 
-/** The third source of chains. It draws them from the pairs that its run has had least. */
+/** Draws random chains from the pairs of an event and a fault that the run has had least often. */
 export class RandomChains {
   /** How often each pair was drawn so far. */
   readonly #draws: Map<Pair, number>;
 
-  constructor(can: ChainOptions) {
-    this.#draws = new Map(can.listPairs().map((pair) => [pair, 0]));
+  constructor(chainOptions: ChainOptions) {
+    this.#draws = new Map(chainOptions.listPairs().map((pair) => [pair, 0]));
   }
 
   /** @param moments where its traps can wait */
   write(script: ChainScript, moments: readonly MomentCell[]): void {
-    const { can, random } = script;
-    const [kill] = random.shuffle(can.select(KILLS));
-    const own = can.select(can.system.ownFaults?.map(toKind) ?? []);
+    const { chainOptions, random } = script;
+    const [kill] = random.shuffle(chainOptions.select(KILLS));
+    const own = chainOptions.select(chainOptions.system.ownFaults?.map(toKind) ?? []);
     const used: FaultKind[] = [];
     const choosePair = (event?: ChainEvent) => {
       const wanted = random.pick([
@@ -51,7 +51,7 @@ export class RandomChains {
     new RandomChain(script, choosePair, moments).write();
   }
 
-  /** The pair that was drawn least, and of those one whose kind was. */
+  /** The least drawn pair. In a tie, the least drawn kind wins. */
   #choosePair(random: Random, isAllowed: (pair: Pair) => boolean): Pair {
     const draws = [...this.#draws];
     const countKind = ({ kind }: Pair) =>
@@ -67,7 +67,7 @@ export class RandomChains {
 }
 
 /**
- * Whether a kind fits to those that a chain has. An operator gives one order at a time, and two
+ * Whether a kind may join those that a chain already has. An operator gives one order at a time, and two
  * skews would hide each other.
  */
 function canJoin(kind: FaultKind, used: readonly FaultKind[]): boolean {

@@ -68,15 +68,15 @@ export interface ChainFocus {
 }
 
 /** The surveys of a store, and the traps for all calls that are known. */
-export function listMomentCells(can: ChainOptions, tried: Tried): readonly MomentCell[] {
+export function listMomentCells(chainOptions: ChainOptions, tried: Tried): readonly MomentCell[] {
   const columns = TRAP_COLUMNS.filter((column) =>
-    listNeededKinds(column).every((kind) => can.kinds.includes(kind)),
+    listNeededKinds(column).every((kind) => chainOptions.kinds.includes(kind)),
   );
-  if (columns.length === 0 || isVolatile(can.system, can.plan.nodes)) return [];
+  if (columns.length === 0 || isVolatile(chainOptions.system, chainOptions.plan.nodes)) return [];
   const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
   const isOrdered = (moment: RareMoment) =>
-    can.plan.orders?.cells.some((name) => name.startsWith(`${nameMoment(moment)}: `));
-  return listOccasions(can).flatMap((occasion) => {
+    chainOptions.plan.orders?.cells.some((name) => name.startsWith(`${nameMoment(moment)}: `));
+  return listOccasions(chainOptions).flatMap((occasion) => {
     const surveys = occasion.writes.map(
       (writes): MomentCell => ({
         grid: 'survey',
@@ -166,7 +166,7 @@ export function writeMoment(
   cell: MomentCell,
   options: MomentOptions,
 ): ChainFocus {
-  const { can, random } = script;
+  const { chainOptions, random } = script;
   const { occasion, writes, moment, column } = cell;
   const { isVaried, node = chooseNode(script, cell, isVaried) } = options;
   const { nodes, cause, awaitEnd } = occasion.prepare({
@@ -189,7 +189,7 @@ export function writeMoment(
   if (trap && occasion.name === SNAPSHOT) script.waitUntil('all faults are over', limitMs);
   else {
     awaitEnd?.(limitMs);
-    script.wait(can.toMs(patience * SETTLING));
+    script.wait(chainOptions.toMs(patience * SETTLING));
   }
   if (trap === undefined) return { nodes };
   script.heal(trap);
@@ -197,26 +197,33 @@ export function writeMoment(
 }
 
 /**
- * The leader has most to do when it returns, because it has missed an election too. And it cannot
- * hold its log back for itself, as it may for a follower that would need a snapshot.
+ * Prefers the leader for an absence, because it then misses an election too. It also gets a
+ * snapshot more surely than a follower, for which a leader may keep its log.
  */
 function chooseNode(
-  { can, random }: ChainScript,
+  { chainOptions, random }: ChainScript,
   { occasion }: MomentCell,
   isVaried: boolean,
 ): NodeId {
   const isAway = occasion.name === CATCH_UP || occasion.name === START;
-  if (isAway && can.hasFailedOver && can.leader !== undefined && (!isVaried || random.chance(50)))
-    return can.leader;
-  return random.pick(isVaried ? can.replicas : can.followers);
+  if (
+    isAway &&
+    chainOptions.hasFailedOver &&
+    chainOptions.leader !== undefined &&
+    (!isVaried || random.chance(50))
+  )
+    return chainOptions.leader;
+  return random.pick(isVaried ? chainOptions.replicas : chainOptions.followers);
 }
 
-function drawKill({ can, random }: ChainScript, column: string, isVaried: boolean) {
-  const drawn = can.drawFault(random, 'ambush');
+function drawKill({ chainOptions, random }: ChainScript, column: string, isVaried: boolean) {
+  const drawn = chainOptions.drawFault(random, 'ambush');
   const kind = 'ambush';
   if (column === 'crash just after') return { kind, after: 0 } as const;
   if (column === 'kill before')
-    return isVaried && drawn.kind === kind ? drawn : ({ kind, how: can.hardestKill } as const);
+    return isVaried && drawn.kind === kind
+      ? drawn
+      : ({ kind, how: chainOptions.hardestKill } as const);
   const after = isVaried ? Math.round(drawMagnitude(random, VARIED_SOON_MS)) : SOON_MS;
   return { kind, how: 'power-cut', after } as const;
 }
@@ -227,7 +234,7 @@ export function holdCall(
   aim: { readonly target: Target; readonly point: string },
   { limitMs, cause, act }: { readonly limitMs: number; cause(): void; act(): void },
 ): string {
-  const { can, random } = script;
+  const { chainOptions, random } = script;
   const hold = random.pick(['point', 'disk'] as const);
   const id = script.begin(
     { kind: 'stalled-disk', ...aim, hold },
@@ -237,7 +244,7 @@ export function holdCall(
   cause();
   script.waitUntil('a disk call is held', limitMs);
   act();
-  script.wait(can.drawMs(random, HOLD));
+  script.wait(chainOptions.drawMs(random, HOLD));
   script.heal(id);
   return id;
 }
@@ -247,21 +254,21 @@ export function holdCall(
  * leader or the node.
  */
 function disturb(script: ChainScript, node: NodeId, isVaried: boolean): void {
-  const { can, random } = script;
+  const { chainOptions, random } = script;
   const kinds = random.shuffle(
-    can.kinds.filter((kind) => kind !== 'ambush' && kind !== 'stalled-disk'),
+    chainOptions.kinds.filter((kind) => kind !== 'ambush' && kind !== 'stalled-disk'),
   );
-  const [kind] = isVaried ? kinds : [...can.absences, ...kinds];
-  const isAtLeader = can.causes.includes('new leader') && (!isVaried || random.chance(50));
+  const [kind] = isVaried ? kinds : [...chainOptions.absences, ...kinds];
+  const isAtLeader = chainOptions.causes.includes('new leader') && (!isVaried || random.chance(50));
   if (kind !== undefined)
-    script.begin(can.drawFault(random, kind, isAtLeader ? 'leader' : { node }), {
-      forMs: can.toMs(PATIENCE / 2),
+    script.begin(chainOptions.drawFault(random, kind, isAtLeader ? 'leader' : { node }), {
+      forMs: chainOptions.toMs(PATIENCE / 2),
     });
 }
 
 /**
- * What a visit has taught about its occasion. If its trap has caught a call, the lack of other
- * calls means nothing.
+ * Updates the known calls of an occasion after a visit. If its trap has fired, the node was
+ * interrupted, so a call that is missing does not count as a miss.
  *
  * @param points the rare calls that were made during it
  */
@@ -304,9 +311,9 @@ export function learnMoments(
 }
 
 /** The known calls whose `isCovered` has changed. */
-export function markCovered(can: ChainOptions, tried: Tried): readonly RareMoment[] {
+export function markCovered(chainOptions: ChainOptions, tried: Tried): readonly RareMoment[] {
   const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
-  return listOccasions(can).flatMap(({ name, includes }) => {
+  return listOccasions(chainOptions).flatMap(({ name, includes }) => {
     const elsewhere = new Set(
       known.filter((moment) => includes.includes(moment.occasion)).map(({ point }) => point),
     );

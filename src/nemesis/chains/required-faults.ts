@@ -5,7 +5,7 @@ import { aimAt } from '../targets/target.ts';
 import type { ChainOptions } from './chain-options.ts';
 import type { SingleFault } from './single-faults.ts';
 
-/** As in the other runtimes, so many leaders are unseated in every run that has the time. */
+/** Like timed faults, chains unseat this many leaders in every run that has the time. */
 const MIN_FAILOVERS = 2;
 
 /** A fault that a run still lacks. Any of these kinds will do. */
@@ -24,13 +24,13 @@ export interface MissingFault {
  * failovers, and any effect at all.
  */
 export class RequiredFaults {
-  readonly #can: ChainOptions;
+  readonly #chainOptions: ChainOptions;
   readonly #faults: FaultRecord[] = [];
   #failovers = 0;
   #attacksOnLeader = 0;
 
-  constructor(can: ChainOptions) {
-    this.#can = can;
+  constructor(chainOptions: ChainOptions) {
+    this.#chainOptions = chainOptions;
   }
 
   /** @param faults those of one chain */
@@ -38,17 +38,18 @@ export class RequiredFaults {
     this.#faults.push(...faults);
     const attacks = faults.filter(
       ({ kind, nodes }) =>
-        this.#can.absences.includes(kind) && nodes.length < this.#can.replicas.length,
+        this.#chainOptions.absences.includes(kind) &&
+        nodes.length < this.#chainOptions.replicas.length,
     );
     this.#failovers += Number(faults.some(({ leaderChanged }) => leaderChanged));
     this.#attacksOnLeader += Number(
-      attacks.some(({ nodes }) => nodes.includes(this.#can.leader ?? 0)),
+      attacks.some(({ nodes }) => nodes.includes(this.#chainOptions.leader ?? 0)),
     );
   }
 
   /** The kinds that were tried least come first. */
   list(): readonly MissingFault[] {
-    const { kinds, plan, causes, absences } = this.#can;
+    const { kinds, plan, causes, absences } = this.#chainOptions;
     const select = (kind: FaultKind) => this.#faults.filter((fault) => fault.kind === kind);
     const failovers = causes.includes('new leader') ? MIN_FAILOVERS - this.#failovers : 0;
     const missing = kinds
@@ -73,28 +74,28 @@ export class RequiredFaults {
         isFailover: true,
         // A night's run is long, and mostly gets them anyway.
         isUrgent:
-          !this.#can.isInNight &&
+          !this.#chainOptions.isInNight &&
           this.#attacksOnLeader < MIN_FAILOVERS &&
-          this.#can.leader !== undefined,
+          this.#chainOptions.leader !== undefined,
       });
     if (missing.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return missing;
     return [{ kinds: kindsIn('disruptions', kinds), isUrgent: false }];
   }
 }
 
-/** A single fault. It is no cell if the user has asked for a kind that makes sense at no target. */
+/** A single fault. It has no cell if the user has asked for a kind that suits no target. */
 type ChosenFault = SingleFault | Pick<SingleFault, 'row' | 'target'>;
 
 /**
- * A fault for each that is missing, the urgent ones first. If none is missing, one that the end of
- * the run can cut short.
+ * Chooses a single fault for each missing one, the urgent ones first. If none is missing, chooses a
+ * fault that the end of the run can cut short.
  *
  * @param singles the longest untried first
  */
 export function chooseForMissing(
   missing: readonly MissingFault[],
   singles: readonly SingleFault[],
-  can: ChainOptions,
+  chainOptions: ChainOptions,
 ): readonly [ChosenFault, ...ChosenFault[]] {
   const choose = ({ kinds, isFailover, isVital, isUrgent }: MissingFault): ChosenFault => {
     const fitting = singles.filter(({ row }) => kinds.includes(row));
@@ -102,10 +103,16 @@ export function chooseForMissing(
     const atLeader = fitting.find(
       ({ target }) => target === 'leader' && (isFailover || (isVital && isUrgent)),
     );
-    return atLeader ?? fitting[0] ?? { row: kinds[0] ?? toKind(''), target: aimAt(can.replicas) };
+    return (
+      atLeader ??
+      fitting[0] ?? { row: kinds[0] ?? toKind(''), target: aimAt(chainOptions.replicas) }
+    );
   };
   const filler = {
-    kinds: [...kindsIn('disruptions', can.kinds), ...kindsIn('parallel', can.kinds)],
+    kinds: [
+      ...kindsIn('disruptions', chainOptions.kinds),
+      ...kindsIn('parallel', chainOptions.kinds),
+    ],
     isUrgent: false,
   };
   const [first = filler, ...others] = missing.toSorted(
@@ -115,8 +122,8 @@ export function chooseForMissing(
 }
 
 /**
- * As many of them as can show their effects side by side, and how many such chains all of them
- * take.
+ * Selects as many faults as can show their effects in one chain, and counts the chains that all
+ * faults would take.
  */
 export function combineFaults(faults: readonly ChosenFault[]): {
   readonly together: readonly ChosenFault[];

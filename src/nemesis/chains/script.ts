@@ -43,7 +43,7 @@ interface FaultTiming {
 
 /** Writes down one chain. Each wait becomes a part of the step that follows it. */
 export class ChainScript {
-  readonly can: ChainOptions;
+  readonly chainOptions: ChainOptions;
   readonly random: Random;
   readonly #name: string;
   readonly #steps: Step[] = [];
@@ -57,16 +57,16 @@ export class ChainScript {
   #mortal: Target | undefined;
 
   /** @param number of the chain in its run. The ids of its faults begin with it: `c3f1` */
-  constructor(number: number, can: ChainOptions, random: Random) {
+  constructor(number: number, chainOptions: ChainOptions, random: Random) {
     this.#name = `c${number}`;
-    this.can = can;
+    this.chainOptions = chainOptions;
     this.random = random;
-    this.#load = can.fitLoad({});
+    this.#load = chainOptions.fitLoad({});
     this.#firstLoad = this.#load;
   }
 
   steer(load: Load): void {
-    this.#load = this.can.fitLoad(load);
+    this.#load = this.chainOptions.fitLoad(load);
     if (this.#steps.length === 0 && !this.#isWaiting) this.#firstLoad = this.#load;
     else this.#add({ type: 'clients', ...this.#load });
   }
@@ -75,7 +75,7 @@ export class ChainScript {
     this.#wait = { ...this.#wait, waitMs: (this.#wait.waitMs ?? 0) + ms };
   }
 
-  waitUntil(waitUntil: ConditionName, limitMs: number = this.can.toMs(PATIENCE)): void {
+  waitUntil(waitUntil: ConditionName, limitMs: number = this.chainOptions.toMs(PATIENCE)): void {
     if (this.#wait.waitUntil) this.#add({ type: 'clients', ...this.#load });
     this.#wait = { ...(!this.#isWaitShared && this.#wait), waitUntil, limitMs };
   }
@@ -98,14 +98,14 @@ export class ChainScript {
   /** Waits until a node has served a client, or else for about as long. */
   waitForAnswer(node: NodeId, limitMs?: number): void {
     const { avoid, rate } = this.#load;
-    if (this.can.isAsked(node) && avoid === undefined && rate !== 0)
+    if (this.chainOptions.isAsked(node) && avoid === undefined && rate !== 0)
       this.waitUntil(`n${node} serves`, limitMs);
-    else this.wait(this.can.toMs(1));
+    else this.wait(this.chainOptions.toMs(1));
   }
 
   /** How long a store gets for so many writes. */
   findLimitMs(writes: number): number {
-    return this.can.toMs(PATIENCE) + writes * SLOWEST_WRITE_MS;
+    return this.chainOptions.toMs(PATIENCE) + writes * SLOWEST_WRITE_MS;
   }
 
   /** Begins a fault, and returns its id. */
@@ -152,14 +152,14 @@ export class ChainScript {
 
   /** Keeps a chain from killing a majority of replicas that have no disk, at once or in turn. */
   #spareMemory(fault: FaultBody): FaultBody {
-    const { system, plan, replicas } = this.can;
+    const { system, plan, replicas } = this.chainOptions;
     const target = getTarget(fault);
     if (target === null || !isKill(fault) || !isVolatile(system, plan.nodes)) return fault;
     const isSafe =
       typeof target === 'object' && !isVolatile(system, plan.nodes, mayHit(target, []));
     this.#mortal ??= isSafe
       ? target
-      : { node: this.can.findNode(target) ?? this.random.pick(replicas) };
+      : { node: this.chainOptions.findNode(target) ?? this.random.pick(replicas) };
     const [node = 1] = mayHit(this.#mortal, []);
     return { ...fault, target: isRequest(fault) ? { node } : this.#mortal } as FaultBody;
   }
@@ -179,8 +179,8 @@ export function toSequence({ name, blindUnless, load, steps }: Chain): Step {
 }
 
 /**
- * Takes half of each limit, and lets faults follow each other, which leaves time for the starts of
- * nodes.
+ * Estimates a chain's length from half of each wait's limit. It adds up faults even if they overlap,
+ * which leaves time for nodes to start.
  */
 export function guessLengthMs({ steps }: Chain): number {
   const healed = steps.flatMap(({ action }) => (action?.type === 'heal' ? action.what : []));

@@ -29,7 +29,7 @@ export interface SingleFault extends CellPlace {
 /** How single faults are played this time. */
 interface SingleOptions {
   /**
-   * Whether the seed chooses latencies, tears and points. Otherwise they are those that show most.
+   * Whether the seed chooses latencies, tears and points. Otherwise they have the most revealing values.
    */
   readonly isVaried?: boolean;
   readonly limitMs?: number;
@@ -37,12 +37,12 @@ interface SingleOptions {
   readonly commonPoint: string | undefined;
 }
 
-/** All that make sense for a store, kind by kind. */
-export function listSingleFaults(can: ChainOptions): readonly SingleFault[] {
-  const targets = listTargets(can);
-  return can.plan.faults.flatMap((fault) =>
+/** All single faults that make sense for a store, ordered by kind. */
+export function listSingleFaults(chainOptions: ChainOptions): readonly SingleFault[] {
+  const targets = listTargets(chainOptions);
+  return chainOptions.plan.faults.flatMap((fault) =>
     targets
-      .filter(([, target]) => makesSense(fault, target, can))
+      .filter(([, target]) => makesSense(fault, target, chainOptions))
       // A transfer always takes the lead from the leader.
       .slice(0, fault.kind === 'transfer' ? 1 : undefined)
       .map(([column, target]) => ({
@@ -74,14 +74,14 @@ function listTargets({
   return [...some, [ALL_NODES, 'all']];
 }
 
-function makesSense(fault: FaultBody, target: Target, can: ChainOptions): boolean {
+function makesSense(fault: FaultBody, target: Target, chainOptions: ChainOptions): boolean {
   if (target === 'leader' || target === 'follower') return true;
   const {
     system,
     plan: { nodes },
-  } = can;
+  } = chainOptions;
   const hit = mayHit(target, nodes);
-  const possible = can.listNodes(getKind(fault));
+  const possible = chainOptions.listNodes(getKind(fault));
   if (isKill(fault) && isVolatile(system, nodes, hit)) return false;
   if (usesAbility(fault, 'crash-points') && !hit.some((node) => hasDisk(system, node)))
     return false;
@@ -100,19 +100,19 @@ export function writeSingleFaults(
   faults: readonly Pick<SingleFault, 'row' | 'target'>[],
   options: SingleOptions,
 ): void {
-  const { can } = script;
+  const { chainOptions } = script;
   const toMs = (elections: number) =>
-    Math.min(can.toMs(elections), Math.ceil(options.limitMs ?? Infinity));
+    Math.min(chainOptions.toMs(elections), Math.ceil(options.limitMs ?? Infinity));
   const isAlone = faults.length === 1;
   script.steer(WRITING);
-  script.wait(can.toMs(LEAD_IN));
+  script.wait(chainOptions.toMs(LEAD_IN));
   for (const { row: kind, target } of faults) {
     // Faults that share a chain must be too mild to hide each other.
     const fault = isAlone
       ? drawSingle(script, kind, target, options)
-      : can.drawPlain(script.random, kind, 'leader');
+      : chainOptions.drawPlain(script.random, kind, 'leader');
     const { schedule } = getFaultType(fault).drawing;
-    if (schedule === 'disruptions' && !isAlone) script.wait(can.toMs(MILD_LENGTH));
+    if (schedule === 'disruptions' && !isAlone) script.wait(chainOptions.toMs(MILD_LENGTH));
     if (schedule === 'disruptions' || kind === 'ambush')
       script.begin(fault, { forMs: toMs(PATIENCE), until: 'reaction' });
     else
@@ -123,15 +123,15 @@ export function writeSingleFaults(
 }
 
 function drawSingle(
-  { can, random }: ChainScript,
+  { chainOptions, random }: ChainScript,
   kind: FaultKind,
   target: Target,
   { isVaried, commonPoint }: SingleOptions,
 ): FaultBody {
-  const possible = can.listNodes(kind);
+  const possible = chainOptions.listNodes(kind);
   const aim =
-    target === 'all' && possible.length < can.plan.nodes.length ? aimAt(possible) : target;
-  const fault = can.drawFault(random, kind, aim);
+    target === 'all' && possible.length < chainOptions.plan.nodes.length ? aimAt(possible) : target;
+  const fault = chainOptions.drawFault(random, kind, aim);
   if (isVaried) return fault;
   switch (fault.kind) {
     case 'power-cut':
@@ -140,15 +140,15 @@ function drawSingle(
       return {
         kind: fault.kind,
         target: aim,
-        how: can.hardestKill,
+        how: chainOptions.hardestKill,
         // Only a trap is sure to meet a write that it can tear. The plain power cuts lose all of
         // it.
-        ...(can.hardestKill === 'power-cut' && { torn: true }),
+        ...(chainOptions.hardestKill === 'power-cut' && { torn: true }),
         ...(commonPoint && { point: commonPoint }),
       };
     case 'slow':
     case 'slow-disk':
-      return { kind: fault.kind, target: aim, latency: can.toMs(0.25) };
+      return { kind: fault.kind, target: aim, latency: chainOptions.toMs(0.25) };
     default:
       return fault;
   }

@@ -25,7 +25,7 @@ export class ClassicRounds implements ChainSource {
   readonly #run: ChainRun;
   readonly #classic: Classic;
   readonly #context: RoundContext;
-  readonly #can: ChainOptions;
+  readonly #chainOptions: ChainOptions;
   readonly #phaseMs: number;
   #number = 0;
   #reached = 0;
@@ -38,10 +38,10 @@ export class ClassicRounds implements ChainSource {
     this.#run = run;
     this.#classic = classic;
     this.#context = context;
-    this.#can = new ChainOptions(run.plan, run.system);
+    this.#chainOptions = new ChainOptions(run.plan, run.system);
     this.#phaseMs = findLeftMs(context);
     // The nodes may have turned out to lack one of its faults.
-    const why = findObstacle(classic.file, this.#can) ?? undefined;
+    const why = findObstacle(classic.file, this.#chainOptions) ?? undefined;
     if (why) this.#missesInRow = MAX_MISSES;
     const cell = { ...placeClassic(classic.file.name), tries: 0, turn: 0, why };
     run.onLearned(makeTried([{ ...cell, outcome: 'not tried' }]));
@@ -50,10 +50,14 @@ export class ClassicRounds implements ChainSource {
   async next(): Promise<NextChain | null> {
     const { file, rounds } = this.#classic;
     if (this.#reached >= rounds || this.#missesInRow >= MAX_MISSES) return null;
-    const can = this.#can;
-    can.leader = (await ClusterSnapshot.of(this.#context.cluster)).leader?.node;
+    const chainOptions = this.#chainOptions;
+    chainOptions.leader = (await ClusterSnapshot.of(this.#context.cluster)).leader?.node;
     const number = ++this.#number;
-    const script = new ChainScript(number, can, new Random(can.plan.seed).fork(`round ${number}`));
+    const script = new ChainScript(
+      number,
+      chainOptions,
+      new Random(chainOptions.plan.seed).fork(`round ${number}`),
+    );
     const patience = findPatience(this.#timeouts);
     const chain = writeRound(file, script, {
       turn: this.#reached,

@@ -44,7 +44,7 @@ export const OPENERS: readonly string[] = [
 
 let library: readonly Scenario[] | undefined;
 
-/** All of them, by their names. */
+/** All built-in classics, ordered by name. */
 export function listClassics(): readonly Scenario[] {
   library ??= classicNames().map((name) => readScenario(scenarioPath(name)).scenario);
   return library;
@@ -66,7 +66,7 @@ export function fitDrift(file: Scenario, system: SystemTraits): Scenario {
   return listClassics().some(isSame) ? { ...file, steps: file.steps.map(fit) } : file;
 }
 
-/** All of them in the order of a tour. After the openers, those that wait for most writes come last. */
+/** All classics in the order of a tour: the openers first, and those with most writes last. */
 export function listTour(): readonly Scenario[] {
   const rank = ({ name }: Scenario) =>
     OPENERS.includes(name) ? OPENERS.indexOf(name) : OPENERS.length;
@@ -83,14 +83,14 @@ export function hasFaults(file: Scenario): boolean {
 }
 
 /** Why a run cannot play a classic, as a phrase that begins with `needs`. Null if it can. */
-export function findObstacle(file: Scenario, can: ChainOptions): string | null {
-  const { system, plan, replicas } = can;
+export function findObstacle(file: Scenario, chainOptions: ChainOptions): string | null {
+  const { system, plan, replicas } = chainOptions;
   const actions = faultActions(file);
   if (actions.length === 0) return null;
   if (replicas.length < MIN_REPLICAS) return `needs ${MIN_REPLICAS} replicas`;
   if (actions.some(({ fault }) => fault.kind === 'skew' && fault.rate === 1))
     return `needs a 'maxClockDrift' of at least ${MIN_MEASURABLE_PERCENT}%`;
-  const lacking = actions.find((action) => listKinds(action, can).length === 0)?.fault;
+  const lacking = actions.find((action) => listKinds(action, chainOptions).length === 0)?.fault;
   if (lacking === undefined)
     return system.evidence.has('leader') || canGuessLeader(file)
       ? null

@@ -27,22 +27,22 @@ export interface TourOffer {
 
 /** The classics that a run has yet to play. */
 export class Tour {
-  readonly #can: ChainOptions;
+  readonly #chainOptions: ChainOptions;
   #files: readonly Scenario[];
 
   /** Reports the classics for which the nodes have turned out to lack a fault. */
-  constructor(can: ChainOptions, { onLearned }: Pick<ChainRun, 'onLearned'>) {
-    const planned = can.plan.tour?.files ?? [];
+  constructor(chainOptions: ChainOptions, { onLearned }: Pick<ChainRun, 'onLearned'>) {
+    const planned = chainOptions.plan.tour?.files ?? [];
     const cells = planned.map((file): Cell => {
-      const why = findObstacle(file, can) ?? undefined;
+      const why = findObstacle(file, chainOptions) ?? undefined;
       return { ...placeClassic(file.name), outcome: 'not tried', tries: 0, turn: 0, why };
     });
-    this.#can = can;
+    this.#chainOptions = chainOptions;
     this.#files = planned.filter((_, at) => cells[at]?.why === undefined);
     if (cells.length > 0) onLearned(makeTried(cells));
   }
 
-  /** A round of each of them, in their order. */
+  /** One round of each remaining classic, in the order of the tour. */
   *listOffers(beginScript: () => ChainScript): Generator<TourOffer> {
     for (const file of this.#files) {
       const orders = this.#chooseOrders(file);
@@ -51,7 +51,7 @@ export class Tour {
     }
   }
 
-  /** Notes that a chain is played, which may be one of its rounds. */
+  /** Notes that a chain is played. If it is a round of a classic, that classic is done. */
   note({ name }: Chain): void {
     this.#files = this.#files.filter((file) => file.name !== name);
   }
@@ -61,7 +61,7 @@ export class Tour {
    * rounds, so every second seed varies them.
    */
   #chooseOrders({ name }: Scenario): Required<RoundOrders> {
-    const { orders, seed } = this.#can.plan;
+    const { orders, seed } = this.#chainOptions.plan;
     if (orders?.tour === undefined) return { turn: seed, isVaried: seed % 2 === 0, patience: 1 };
     const cell = nameCell(placeClassic(name));
     const { outcome = 'not tried', tries = 0, rounds = 0 } = orders.version?.cells[cell] ?? {};
@@ -76,15 +76,19 @@ export class Tour {
 
 /** The source of a run that has no chains besides its tour. */
 export function makeTourSource(run: ChainRun, context: RoundContext): ChainSource {
-  const can = new ChainOptions(run.plan, run.system);
-  const tour = new Tour(can, run);
+  const chainOptions = new ChainOptions(run.plan, run.system);
+  const tour = new Tour(chainOptions, run);
   const phaseMs = findLeftMs(context);
   const firstTurn = findLastTurn(run.plan.orders?.ever);
   let number = 0;
   const beginScript = () =>
-    new ChainScript(number, can, new Random(can.plan.seed).fork(`round ${number}`));
+    new ChainScript(
+      number,
+      chainOptions,
+      new Random(chainOptions.plan.seed).fork(`round ${number}`),
+    );
   const next = async () => {
-    can.leader = (await ClusterSnapshot.of(context.cluster)).leader?.node;
+    chainOptions.leader = (await ClusterSnapshot.of(context.cluster)).leader?.node;
     number += 1;
     const leftMs = findLeftMs(context);
     for (const { chain, lengthMs } of tour.listOffers(beginScript)) {

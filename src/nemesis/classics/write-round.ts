@@ -80,7 +80,7 @@ class RoundWriter {
   readonly #open = new Map<string, FaultAction>();
 
   constructor(file: Scenario, script: ChainScript, orders: RoundOrders) {
-    const { system, replicas, leader } = script.can;
+    const { system, replicas, leader } = script.chainOptions;
     this.#script = script;
     this.#orders = orders;
     this.#knowsLeader = system.evidence.has('leader');
@@ -108,32 +108,32 @@ class RoundWriter {
   /** Heals what is left. Then clients only read, so that nothing overwrites a loss. */
   end(): void {
     const script = this.#script;
-    const { can, random } = script;
+    const { chainOptions, random } = script;
     this.#heal({ type: 'heal', what: 'all' });
     const target = this.#cast['old-leader'] ?? 'old-leader';
     const kills = ENDING_KINDS.map((kind) => ({ kind, target }) as FaultBody).filter(
-      (fault) => listKinds({ fault }, can).length > 0,
+      (fault) => listKinds({ fault }, chainOptions).length > 0,
     );
     const endings = ['reads', 'silence', 'writes', ...kills] as const;
     const ending = this.#orders.isVaried ? random.pick(endings) : 'reads';
     if (ending !== 'reads') {
       script.steer(ending === 'writes' ? { writers: 100 } : { rate: 0 });
-      script.wait(can.drawMs(random, DOWN));
+      script.wait(chainOptions.drawMs(random, DOWN));
     }
     if (typeof ending === 'object') {
       const id = script.begin(ending);
-      script.wait(can.drawMs(random, DOWN));
+      script.wait(chainOptions.drawMs(random, DOWN));
       script.heal(id);
     }
     script.steer({ readers: 100 });
-    script.wait(can.toMs(0.5));
+    script.wait(chainOptions.toMs(0.5));
   }
 
   #waitFor(written: ConditionName, writtenMs: number | undefined, isExpected = false): void {
     const script = this.#script;
     const { patience = 1 } = this.#orders;
     const writes = Number.parseInt(written, 10);
-    const missing = findMissingEvidence(written, script.can.system.evidence);
+    const missing = findMissingEvidence(written, script.chainOptions.system.evidence);
     // A store need not have snapshots, so a round without one is blind and has not gone wrong.
     const mayStayUnseen = missing !== undefined || written === SNAPSHOT;
     if (isExpected && mayStayUnseen) this.#markBlind(missing === 'leader' ? LEADER : written);
@@ -141,9 +141,11 @@ class RoundWriter {
     if (missing !== undefined && written !== 'another node leads') return;
     const condition = missing === undefined ? written : 'a write succeeds';
     // Any node may answer then, so the one that is meant gets some time.
-    if (condition === 'an operation succeeds' && !script.can.canChooseNodes)
-      script.wait(script.can.toMs(1));
-    const usualMs = Number.isNaN(writes) ? script.can.toMs(PATIENCE) : script.findLimitMs(writes);
+    if (condition === 'an operation succeeds' && !script.chainOptions.canChooseNodes)
+      script.wait(script.chainOptions.toMs(1));
+    const usualMs = Number.isNaN(writes)
+      ? script.chainOptions.toMs(PATIENCE)
+      : script.findLimitMs(writes);
     const limitMs = patience * (writtenMs === undefined ? usualMs : this.#scale(writtenMs));
     script.waitNext(condition, limitMs, isExpected && condition !== SNAPSHOT);
   }
@@ -154,9 +156,9 @@ class RoundWriter {
   }
 
   #begin(action: FaultAction): void {
-    const { can, random } = this.#script;
+    const { chainOptions, random } = this.#script;
     const { fault, forMs, until } = action;
-    const kinds = listKinds(action, can);
+    const kinds = listKinds(action, chainOptions);
     const kind = (this.#orders.isVaried ? random.pick(kinds) : kinds[0]) ?? getKind(fault);
     const aimed = this.#recast(substitute(fault, kind), TARGET_FIELDS);
     const body = {
@@ -171,20 +173,20 @@ class RoundWriter {
 
   /** A `split` leaves the first leader of the round with the majority. */
   #orderSplit(): readonly NodeId[] {
-    const { can, random } = this.#script;
-    const others = can.replicas.filter((node) => !can.followers.includes(node));
-    return [...random.shuffle(can.followers), ...others];
+    const { chainOptions, random } = this.#script;
+    const others = chainOptions.replicas.filter((node) => !chainOptions.followers.includes(node));
+    return [...random.shuffle(chainOptions.followers), ...others];
   }
 
   #heal({ what, links }: HealAction, isInBackground = false): void {
     const script = this.#script;
-    const { can, random } = script;
+    const { chainOptions, random } = script;
     const { isVaried } = this.#orders;
     const ids = [...this.#open]
       .filter(([, { id, fault }]) => [id, getKind(fault), 'all'].includes(what))
       .map(([id]) => id);
     for (const [at, id] of (isVaried ? random.shuffle(ids) : ids).entries()) {
-      if (isVaried && at > 0) script.wait(can.drawMs(random, HEALING_GAP));
+      if (isVaried && at > 0) script.wait(chainOptions.drawMs(random, HEALING_GAP));
       if (links) script.healLinks(id, this.#recast(links, TARGET_FIELDS));
       else {
         script.heal(id, isInBackground);
@@ -212,7 +214,7 @@ class RoundWriter {
   }
 
   #scale(ms: number): number {
-    return this.#keepsTimes ? ms : this.#script.can.toMs(ms / WRITTEN_ELECTION_MS);
+    return this.#keepsTimes ? ms : this.#script.chainOptions.toMs(ms / WRITTEN_ELECTION_MS);
   }
 }
 

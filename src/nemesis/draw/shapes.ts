@@ -33,8 +33,8 @@ const DENSE = {
   shapes: [...SHAPES, drawDivergingLogs, drawDivergingLogs, drawLateReplies],
 };
 
-/** The names by which a benchmark chooses shapes, such as `late replies`. */
-export const SHAPE_NAMES: readonly string[] = [...new Set(DENSE.shapes)].map(nameShape);
+/** The names by which a benchmark chooses the bundled store's shapes, such as `late replies`. */
+export const SHAPE_NAMES: readonly string[] = [...new Set(SHAPES)].map(nameShape);
 
 function nameShape({ name }: Shape): string {
   return name
@@ -53,9 +53,10 @@ export function drawShape(
   sources: readonly FaultSource[],
 ): FaultGroup | null {
   const { percent, shapes } = isDense(options) ? DENSE : { percent: SHAPE_PERCENT, shapes: SHAPES };
-  if (!random.chance(percent)) return null;
+  const { sequences, sequencePercent = percent } = options.system?.faultSources ?? {};
+  if (!random.chance(sequencePercent)) return null;
   for (const shape of random.shuffle(shapes)) {
-    if (options.system?.faultSources?.sequences?.includes(nameShape(shape)) === false) continue;
+    if (sequences?.includes(nameShape(shape)) === false) continue;
     const group = shape(random, options, sources);
     if (group !== null) return { keepsTimes: true, ...group };
   }

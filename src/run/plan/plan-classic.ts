@@ -71,16 +71,16 @@ export function planClassic(
 ): PlannedClassics & { readonly durationMs?: number } {
   const { faults: chosen, isLengthChosen } = request;
   const file = fitDrift(written, system);
-  const can = offerFaults([file], chosen ?? listUsualKinds(file, system), system, request);
-  const obstacle = findObstacle(file, can);
+  const chainOptions = offerFaults([file], chosen ?? listUsualKinds(file, system), system, request);
+  const obstacle = findObstacle(file, chainOptions);
   if (obstacle !== null) throw new ClassicRefusal(file.name, obstacle);
-  const isGuessed = can.kinds.length > 0 && !system.evidence.has('leader');
-  const needed = Math.max(CLASSIC_ROUNDS, isGuessed ? can.replicas.length : 0);
+  const isGuessed = chainOptions.kinds.length > 0 && !system.evidence.has('leader');
+  const needed = Math.max(CLASSIC_ROUNDS, isGuessed ? chainOptions.replicas.length : 0);
   const { name, about, sources } = file;
   const classic = { file, rounds: isLengthChosen ? Infinity : needed };
-  const limitMs = shortestDurationMs(LENGTH_FACTOR * needed * guessRoundMs(file, can));
+  const limitMs = shortestDurationMs(LENGTH_FACTOR * needed * guessRoundMs(file, chainOptions));
   return {
-    ...toScenario({ name, about, sources }, { ...can.plan, classic }),
+    ...toScenario({ name, about, sources }, { ...chainOptions.plan, classic }),
     ...(!isLengthChosen && { durationMs: limitMs }),
   };
 }
@@ -89,16 +89,16 @@ export function planClassic(
 export function planTourAlone(system: System, request: ClassicRequest): PlannedClassics {
   const allowed = request.faults ?? drawableFaults(system);
   const files = selectTour(request.chains, system);
-  const can = offerFaults(files, allowed, system, request);
-  const tour = { files: files.filter((file) => !findObstacle(file, can)), isAlone: true };
-  return toScenario({ name: DRAWN }, { ...can.plan, tour });
+  const chainOptions = offerFaults(files, allowed, system, request);
+  const tour = { files: files.filter((file) => !findObstacle(file, chainOptions)), isAlone: true };
+  return toScenario({ name: DRAWN }, { ...chainOptions.plan, tour });
 }
 
 /** Adds the classics with which a run begins its chains: its night's, or all in a lone run. */
 export function addTour(plan: ChainPlan, system: SystemTraits): ChainPlan {
   if (plan.orders !== undefined && plan.orders.tour === undefined) return plan;
-  const can = new ChainOptions(plan, system);
-  const files = selectTour(plan.orders, system).filter((file) => !findObstacle(file, can));
+  const chainOptions = new ChainOptions(plan, system);
+  const files = selectTour(plan.orders, system).filter((file) => !findObstacle(file, chainOptions));
   return { ...plan, tour: { files, isAlone: false } };
 }
 
@@ -113,11 +113,11 @@ export function findSkewWay(
 }
 
 /** About how long one round takes, if it does not miss its situation. */
-export function guessRoundMs(file: Scenario, can: ChainOptions): number {
-  const chain = writeRound(file, new ChainScript(1, can, new Random(1)), { turn: 0 });
+export function guessRoundMs(file: Scenario, chainOptions: ChainOptions): number {
+  const chain = writeRound(file, new ChainScript(1, chainOptions, new Random(1)), { turn: 0 });
   // Most conditions come true long before half of their limit.
   const steps = chain.steps.map((step) => ({ ...step, limitMs: (step.limitMs ?? 0) / 2 }));
-  return Math.max(MIN_ROUND_MS, guessLengthMs({ ...chain, steps }) + can.toMs(RECOVERY));
+  return Math.max(MIN_ROUND_MS, guessLengthMs({ ...chain, steps }) + chainOptions.toMs(RECOVERY));
 }
 
 /** A lone run has too little time for a classic without faults. */
@@ -137,8 +137,8 @@ function offerFaults(
   const electionTimeoutMs = findFailoverMs(system);
   const plan = { seed, nodes, electionTimeoutMs, areKindsDrawn: true, orders, clients };
   const bodies = listBodies(files).filter((fault) => allowed.includes(getKind(fault)));
-  const can = new ChainOptions({ ...plan, faults: bodies }, system);
-  const faults = bodies.filter((fault) => listKinds({ fault }, can).length > 0);
+  const chainOptions = new ChainOptions({ ...plan, faults: bodies }, system);
+  const faults = bodies.filter((fault) => listKinds({ fault }, chainOptions).length > 0);
   return new ChainOptions({ ...plan, faults }, system);
 }
 

@@ -40,6 +40,11 @@ export const connectionReset: FaultType<ConnectionResetFault> = {
   },
   drawing: {
     schedule: 'parallel',
+    // Few requests are in flight at any moment, so a run needs many resets.
+    span: ({ shortestDisruptionMs, blackoutMs }) => ({
+      minMs: shortestDisruptionMs,
+      maxMs: blackoutMs,
+    }),
     begin:
       (_, { nodes }) =>
       (random, aim) => {
