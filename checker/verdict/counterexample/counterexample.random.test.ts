@@ -31,9 +31,16 @@ test.each<[string, CheckOptions]>([
         const spans = [...spansByKey(history).values()].flat();
         const violationAt =
           spans.find(({ id }) => id === counterexample.violatingOperation)?.end ?? 0;
+        const blamed = few.find(({ id }) => id === counterexample.violatingOperation);
+        const tied = few.filter(({ returnAt }) => returnAt === blamed?.returnAt);
         for (const unit of listUnits(few, casRegister)) {
           const rest = removeUnits(few, [unit], casRegister).map(({ id }) => id);
-          expect(bruteForce(eventsOf(history, rest), ({ end }) => end <= violationAt)).toBe(true);
+          // Without the blamed answer, another wrong answer at the same time is another violation.
+          const hasBlamed = rest.includes(counterexample.violatingOperation);
+          const isDue = (id: number) => hasBlamed || !tied.some((other) => other.id === id);
+          expect(
+            bruteForce(eventsOf(history, rest), ({ id, end }) => end <= violationAt && isDue(id)),
+          ).toBe(true);
         }
       }),
       CASES,
