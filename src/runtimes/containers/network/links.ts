@@ -23,6 +23,7 @@ import {
   faultKey,
   findStreams,
   type LinkFault,
+  listDirections,
   type ProxyStream,
   streamKey,
   type Toxics,
@@ -165,7 +166,8 @@ export class Links {
       const routes = this.#routes.filter(({ name }) => streams.some(({ proxy }) => proxy === name));
       const ports = routes.map(({ proxyPort }) => proxyPort);
       const count = await countConnections(this.#options.holders.sidecar, ports);
-      await this.#options.toxics.close(streams);
+      // A hold in the other direction would keep one end from learning that the connection closed.
+      await this.#options.toxics.close(routes.flatMap(({ name }) => listDirections(name)));
       return count;
     });
   }

@@ -315,7 +315,7 @@ async function deleteProxy({ proxy }: OpenProxy): Promise<void> {
   await proxy.remove();
 }
 
-function listDirections(proxy: string): readonly ProxyStream[] {
+export function listDirections(proxy: string): readonly ProxyStream[] {
   return (['upstream', 'downstream'] as const).map((stream) => ({ proxy, stream }));
 }
 

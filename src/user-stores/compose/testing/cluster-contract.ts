@@ -201,7 +201,8 @@ export function testClusterContract(
 
   test('a reset breaks the open connections of its links, and lets new ones through', async () => {
     await cluster.hold?.(TO_C1);
-    const waiting = attempt(1, 'reset', 1, { timeoutMs: PATIENCE_MS });
+    // `fetch` would give up by itself after five minutes.
+    const waiting = attempt(1, 'reset', 1, { timeoutMs: 120_000 });
     await until(async () => (await insist(1, 'reset', null, 1)) === 1);
     expect(await cluster.resetConnections?.([{ from: 'c3', to: 1, carries: 'both' }])).toBe(0);
     expect(await cluster.resetConnections?.(FROM_C1)).toBeGreaterThan(0);
