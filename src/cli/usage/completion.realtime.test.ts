@@ -44,7 +44,7 @@ describe('completion in bash', () => {
     ['splitbrain check --model li', ['list-append']],
     ['splitbrain run --seed x --reads nonsense --js', ['--json']],
     ['splitbrain run --faults p', ['partition', 'power-cut', 'pause']],
-    ['splitbrain run --faults partition,c', ['partition,crash']],
+    ['splitbrain run --faults partition,cr', ['partition,crash']],
     ['splitbrain run --scenario leader', ['leader-crash', 'leader-in-minority', 'leaders-in-turn']],
     ['splitbrain wal v', ['verify']],
     ['splitbrain admin tr', ['transfer']],

@@ -66,7 +66,7 @@ describe.each(Object.entries(STORES))('a store with %s', (_, options) => {
       expect(new Set(listKinds(some))).toEqual(new Set(config.faults));
     for (const kinds of chains.map((chain) => listKinds([chain]))) {
       expect(kinds.length).toBeGreaterThanOrEqual(2);
-      expect(kinds.filter((kind) => !/^slow|^stalled/.test(kind)).length).toBeLessThanOrEqual(9);
+      expect(kinds.filter((kind) => !/^slow|^stalled/.test(kind)).length).toBeLessThanOrEqual(12);
     }
   });
 

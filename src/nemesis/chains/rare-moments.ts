@@ -198,16 +198,19 @@ export function writeMoment(
 
 /**
  * Prefers the leader for an absence, because it then misses an election too. It also gets a
- * snapshot more surely than a follower, for which a leader may keep its log.
+ * snapshot more surely than a follower, for which a leader may keep its log. A short survey uses a
+ * follower, because the calls of an election would be mistaken for those of its occasion.
  */
 function chooseNode(
   { chainOptions, random }: ChainScript,
-  { occasion }: MomentCell,
+  { occasion, writes, moment }: MomentCell,
   isVaried: boolean,
 ): NodeId {
   const isAway = occasion.name === CATCH_UP || occasion.name === START;
+  const isShortSurvey = moment === undefined && writes <= FEW_WRITES;
   if (
     isAway &&
+    !isShortSurvey &&
     chainOptions.hasFailedOver &&
     chainOptions.leader !== undefined &&
     (!isVaried || random.chance(50))
