@@ -35,7 +35,7 @@ while (1) { time(); syscall(${process.arch === 'arm64' ? 137 : 128}, $signals, 0
 `;
 
 describe.skipIf(isSkipped)('clocks of a cluster', { tags: 'nightly' }, () => {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-clocks-'));
+  const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
   const addresses = new Map<string, NodeAddress>();
   const clients: ClientFactory = {
     session: () => ({ invoke: async () => ({ type: 'fail', value: null }) }),
